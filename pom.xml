@@ -7,7 +7,7 @@
 
   <groupId>dev.faultline</groupId>
   <artifactId>faultline-parent</artifactId>
-  <version>1.1.0</version>
+  <version>2.0.0</version>
   <packaging>pom</packaging>
 
   <name>Faultline</name>

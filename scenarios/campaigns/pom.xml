@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.faultline</groupId>
     <artifactId>scenarios-parent</artifactId>
-    <version>1.1.0</version>
+    <version>2.0.0</version>
   </parent>
 
   <artifactId>scenarios-campaigns</artifactId>

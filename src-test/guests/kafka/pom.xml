@@ -15,7 +15,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>21</maven.compiler.release>
-    <faultline.version>1.1.0</faultline.version>
+    <faultline.version>2.0.0</faultline.version>
     <kafka.version>4.4.0</kafka.version>
     <!-- An example: it is built, and not installed. -->
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LabelTextFitter;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Arrays;

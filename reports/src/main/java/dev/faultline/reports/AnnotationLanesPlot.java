@@ -1,5 +1,8 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;

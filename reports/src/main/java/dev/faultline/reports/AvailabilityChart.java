@@ -3,7 +3,12 @@ package dev.faultline.reports;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.metrics.Availability.Counts;
 import dev.faultline.reports.ChartThresholds.CheckedLimit;
-import dev.faultline.reports.StepRenderer.SeriesStyle;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.StepRenderer;
+import dev.faultline.reports.plot.StepRenderer.SeriesStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OutageGroup;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -55,7 +60,7 @@ final class AvailabilityChart {
     this.outcomes = TransactionOutcomeSeries.of(result.traffic());
   }
 
-  static ChartWithHeight of(RunResult result, ChartContext context) {
+  public static ChartWithHeight of(RunResult result, ChartContext context) {
     ChartThresholds limits = context.limits();
     AvailabilityChart chart = new AvailabilityChart(result);
     RunAnnotations annotations =

@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LabelTextFitter;
 import dev.faultline.simulation.RunResult;
 import java.awt.Color;
 import java.awt.Font;
@@ -16,7 +18,7 @@ import org.jfree.chart.ui.RectangleInsets;
  * @param conditions what ran, under which seed
  * @param verdict empty for a comparison, whose legend has one for each run
  */
-record ChartHeading(String title, String conditions, String verdict) {
+public record ChartHeading(String title, String conditions, String verdict) {
   static ChartHeading of(RunResult result, String title, ChartContext context) {
     return new ChartHeading(
         title,
@@ -56,7 +58,7 @@ record ChartHeading(String title, String conditions, String verdict) {
         subtitle(join(verdict, figures)));
   }
 
-  static double titleWidth(String text) {
+  public static double titleWidth(String text) {
     return LabelTextFitter.width(text, ChartStyle.TITLE_FONT);
   }
 
@@ -64,11 +66,11 @@ record ChartHeading(String title, String conditions, String verdict) {
     return line(LabelTextFitter.printable(text), ChartStyle.SUBTITLE_FONT, ChartStyle.MUTED_TEXT);
   }
 
-  static String join(String... parts) {
+  public static String join(String... parts) {
     return join(List.of(parts));
   }
 
-  static String join(List<String> parts) {
+  public static String join(List<String> parts) {
     return parts.stream()
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining(ChartStyle.DOT));

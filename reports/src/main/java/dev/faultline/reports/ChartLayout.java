@@ -1,6 +1,12 @@
 package dev.faultline.reports;
 
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.LabelTextFitter;
+import dev.faultline.reports.plot.ScatterRenderer;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
@@ -61,7 +67,7 @@ final class ChartLayout {
    * @param numbers the measured figures for the subtitle
    * @param legend the items for the data; those for the annotations are added
    */
-  ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
+  public ChartWithHeight chart(String numbers, List<XYPlot> plots, List<LegendItem> legend) {
     if (plots.isEmpty()) {
       return chart(
           numbers,
@@ -85,13 +91,13 @@ final class ChartLayout {
   record Panel(XYPlot plot, int height) {}
 
   /** Builds a chart of vertically stacked plots, without a legend or background annotations. */
-  ChartWithHeight stack(String numbers, List<Panel> panels) {
+  public ChartWithHeight stack(String numbers, List<Panel> panels) {
     return chart(
         numbers, List.of(), panels, GAP, new LegendItemCollection(), heightOfStack(panels));
   }
 
   /** Stacks panels that have no time axis above the lanes, and the others below them. */
-  ChartWithHeight stack(
+  public ChartWithHeight stack(
       String numbers, List<Panel> above, List<Panel> below, List<LegendItem> legend) {
     int height = heightOfStack(Stream.concat(above.stream(), below.stream()).toList());
     if (below.isEmpty() && !above.isEmpty()) {

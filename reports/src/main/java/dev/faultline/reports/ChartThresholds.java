@@ -8,6 +8,7 @@ import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.metrics.LatencyThreshold;
 import dev.faultline.metrics.WindowedThreshold;
 import dev.faultline.reports.SweepView.Gate;
+import dev.faultline.reports.plot.NinesScale;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.servicelevel.SubjectOutage;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param until the end of the last window, in virtual nanoseconds
  */
-record ChartTimeWindows(Windows windows, long until) {
+public record ChartTimeWindows(Windows windows, long until) {
   /** Returns common windows for runs of the same planned duration. */
   static ChartTimeWindows of(List<RunResult> results, TimeAxisScale scale) {
     if (results.stream().allMatch(RunResult::hasHistory)) {
@@ -46,7 +47,7 @@ record ChartTimeWindows(Windows windows, long until) {
     return result.traffic().outcomes().total() > 0;
   }
 
-  long end(int window) {
+  public long end(int window) {
     return Math.min(until, windows.start(window + 1));
   }
 

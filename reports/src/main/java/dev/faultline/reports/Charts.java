@@ -1,6 +1,9 @@
 package dev.faultline.reports;
 
 import dev.faultline.figures.MetricReportSection;
+import dev.faultline.reports.plot.ChartFiles;
+import dev.faultline.reports.plot.ParallelTasks;
+import dev.faultline.reports.plot.ReportException;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -2,6 +2,12 @@ package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Latency;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.LabelTextFitter;
+import dev.faultline.reports.plot.StepRenderer;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.util.ArrayList;
@@ -63,7 +69,7 @@ final class ComparisonChart {
   }
 
   /** Builds the chart for 1 to {@link #MAX_RUNS} runs. */
-  static ChartWithHeight of(
+  public static ChartWithHeight of(
       List<ComparedRun> subjects, Optional<String> conclusion, ChartContext context) {
     if (subjects.isEmpty() || subjects.size() > MAX_RUNS) {
       throw new IllegalArgumentException(
@@ -196,7 +202,7 @@ final class ComparisonChart {
     return COLORS.get(run);
   }
 
-  static StepRenderer.SeriesStyle style(int run, int runs) {
+  public static StepRenderer.SeriesStyle style(int run, int runs) {
     return new StepRenderer.SeriesStyle(
         COLORS.get(run), NARROWEST + WIDER * (runs - 1 - run), false);
   }

@@ -2,6 +2,7 @@ package dev.faultline.reports;
 
 import dev.faultline.history.GaugeSeries;
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.plot.AxisTicks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,9 @@
 package dev.faultline.reports;
 
 import dev.faultline.figures.Panel;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LineStyle;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.Collections;
@@ -11,13 +14,13 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 
 /** Curves of the same function on common axes, each in the style of its case. */
-record CurvePlot(SortedMap<Integer, Panel.Curve> byCase, IntFunction<LineStyle> styles) {
+public record CurvePlot(SortedMap<Integer, Panel.Curve> byCase, IntFunction<LineStyle> styles) {
   /** The room that the x axis needs below the plot, in pixels. */
-  static final int AXIS_HEIGHT = 40;
+  public static final int AXIS_HEIGHT = 40;
 
   private static final int SYMBOLS = 4;
 
-  void draw(ChartPainter pen, Rectangle2D area) {
+  public void draw(ChartPainter pen, Rectangle2D area) {
     List<Panel.Curve> curves = List.copyOf(byCase.values());
     MetricAxis xAxis = MetricAxis.xOf(curves);
     MetricAxis yAxis = MetricAxis.yOf(curves);

@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.fault.FaultSpan;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import java.util.ArrayList;
 import java.util.List;
 

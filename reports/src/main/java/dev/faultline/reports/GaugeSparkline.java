@@ -3,6 +3,8 @@ package dev.faultline.reports;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.GaugeSeries.Change;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;

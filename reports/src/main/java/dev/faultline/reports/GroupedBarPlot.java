@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.figures.Panel;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.Collections;

@@ -82,7 +82,7 @@ public record HeatGrid(
     return measure.label() + which + NumberFormats.count(serversPerRow, "server") + " in each row";
   }
 
-  DoubleStream values() {
+  public DoubleStream values() {
     return rows.stream().flatMap(row -> row.values().stream()).mapToDouble(Double::doubleValue);
   }
 }

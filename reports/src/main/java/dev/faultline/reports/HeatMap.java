@@ -1,5 +1,8 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LabelTextFitter;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -11,11 +14,11 @@ import java.util.stream.Stream;
 import org.jfree.chart.plot.XYPlot;
 
 /** Draws a heat map of servers over time, with the first server at the top. */
-record HeatMap(HeatGrid grid, HeatScale scale) {
+public record HeatMap(HeatGrid grid, HeatScale scale) {
   /** The size of the colour key, in pixels. */
-  static final int KEY_WIDTH = 500;
+  public static final int KEY_WIDTH = 500;
 
-  static final int KEY_HEIGHT = 22;
+  public static final int KEY_HEIGHT = 22;
 
   private static final int KEY_MARGIN = 24;
   private static final int SWATCH_HEIGHT = 8;
@@ -26,7 +29,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
    * Returns the heat map's caption, which says what a row shows and, if there are grey cells, that
    * grey means down.
    */
-  String caption() {
+  public String caption() {
     boolean allUp = grid.rows().stream().allMatch(row -> row.down().isEmpty());
     return grid.caption() + (allUp ? "" : ChartStyle.DOT + "grey: down");
   }
@@ -52,7 +55,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
    *
    * @param end the time at the right edge, in virtual nanoseconds
    */
-  void draw(Graphics2D g2, Rectangle2D area, long end) {
+  public void draw(Graphics2D g2, Rectangle2D area, long end) {
     int down = scale.shades();
     List<Path2D> shapes = Stream.<Path2D>generate(Path2D.Float::new).limit(down + 1L).toList();
     double height = area.getHeight() / grid.rows().size();
@@ -93,7 +96,7 @@ record HeatMap(HeatGrid grid, HeatScale scale) {
   }
 
   /** Draws the colour key, with its upper left corner at the given position. */
-  void drawKey(Graphics2D g2, double left, double top) {
+  public void drawKey(Graphics2D g2, double left, double top) {
     int width = (KEY_WIDTH - 2 * KEY_MARGIN) / scale.shades();
     List<String> labels = scale.labels();
     g2.setFont(ChartStyle.LANE_FONT);

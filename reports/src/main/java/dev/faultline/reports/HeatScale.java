@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.List;

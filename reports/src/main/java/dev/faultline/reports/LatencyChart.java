@@ -8,8 +8,16 @@ import dev.faultline.metrics.Latency;
 import dev.faultline.metrics.Windows;
 import dev.faultline.reports.AnnotationLaneLayout.Span;
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
-import dev.faultline.reports.ScatterRenderer.MarkerStyle;
-import dev.faultline.reports.StepRenderer.SeriesStyle;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.LabelTextFitter;
+import dev.faultline.reports.plot.MarkerShape;
+import dev.faultline.reports.plot.ScatterRenderer;
+import dev.faultline.reports.plot.ScatterRenderer.MarkerStyle;
+import dev.faultline.reports.plot.StepRenderer;
+import dev.faultline.reports.plot.StepRenderer.SeriesStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.simulation.RunResult;
@@ -68,7 +76,7 @@ final class LatencyChart {
     /** The run ended or the client crashed while the operation was open. */
     CUT_OFF;
 
-    static PlottedOutcome of(OperationClass type) {
+    public static PlottedOutcome of(OperationClass type) {
       return switch (type) {
         case SUCCEEDED -> OK;
         case REFUSED -> REFUSED;
@@ -83,7 +91,7 @@ final class LatencyChart {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    MarkerStyle style() {
+    public MarkerStyle style() {
       return switch (this) {
         case OK -> new MarkerStyle(MarkerShape.DOT, ChartStyle.SKY_BLUE);
         case REFUSED -> new MarkerStyle(MarkerShape.DASH, ChartStyle.GREEN);
@@ -106,7 +114,7 @@ final class LatencyChart {
   /** A latency quantile, such as p99, that is plotted as one value per time window. */
   private record Quantile(String label, ToLongFunction<Latency> value, SeriesStyle style) {
     /** Returns the value in nanoseconds, but at least the axis minimum. */
-    double of(Latency latency) {
+    public double of(Latency latency) {
       return (double) Math.max(LatencyScale.MIN_NANOS, value.applyAsLong(latency));
     }
 
@@ -126,7 +134,7 @@ final class LatencyChart {
 
   private LatencyChart() {}
 
-  static ChartWithHeight of(RunResult result, ChartContext context) {
+  public static ChartWithHeight of(RunResult result, ChartContext context) {
     ChartThresholds limits = context.limits();
     TimeAxisScale scale = TimeAxisScale.of(result);
     ChartTimeWindows timeline = ChartTimeWindows.of(List.of(result), scale);

@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ record LatencyScale(double from, double to) {
   }
 
   /** Labels the powers of ten, and on a short axis also 2 and 5 times each. */
-  List<AxisTicks.Tick> ticks() {
+  public List<AxisTicks.Tick> ticks() {
     boolean fine = to <= 100 * from;
     List<AxisTicks.Tick> ticks = new ArrayList<>();
     for (double power = powerBelow(from); power <= to; power *= 10) {

@@ -4,6 +4,7 @@ import static dev.faultline.reports.AnnotationLaneLayout.GAP;
 
 import dev.faultline.reports.AnnotationLaneLayout.Bar;
 import dev.faultline.reports.AnnotationLaneLayout.Span;
+import dev.faultline.reports.plot.ChartStyle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;

@@ -3,6 +3,11 @@ package dev.faultline.reports;
 import dev.faultline.reports.SweepView.Along;
 import dev.faultline.reports.SweepView.Measured;
 import dev.faultline.reports.SweepView.Stop;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LineStyle;
+import dev.faultline.reports.plot.SeedSpread;
 import java.awt.geom.Path2D;
 import java.awt.geom.Rectangle2D;
 import java.util.Comparator;
@@ -12,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** A line plot with a band for the range over seeds. */
-final class LinePanel {
+public final class LinePanel {
   /** The margins for the axes and the heading, in pixels. */
   private static final int LEFT = 56;
 
@@ -33,11 +38,11 @@ final class LinePanel {
   private final boolean isToScale;
 
   /** A data point of a curve; {@code place} is the index of its value on the x axis. */
-  record Dot(int place, SeedSpread value, boolean isFilled) {}
+  public record Dot(int place, SeedSpread value, boolean isFilled) {}
 
-  record Curve(LineStyle style, List<Dot> dots) {
+  public record Curve(LineStyle style, List<Dot> dots) {
     /** Returns the curve of one measure for each line of the sweep. */
-    static List<Curve> of(SweepView view, Function<Measured, SeedSpread> measure) {
+    public static List<Curve> of(SweepView view, Function<Measured, SeedSpread> measure) {
       Function<Measured, Dot> dot =
           point -> new Dot(point.place(), measure.apply(point), point.holds());
       return view.lines().stream()
@@ -48,7 +53,7 @@ final class LinePanel {
   }
 
   /** Creates a plot that fills {@code room}, including its axes and heading. */
-  LinePanel(ChartPainter pen, Rectangle2D room, Along along, MetricAxisScale scale) {
+  public LinePanel(ChartPainter pen, Rectangle2D room, Along along, MetricAxisScale scale) {
     this.pen = pen;
     this.area =
         new Rectangle2D.Double(
@@ -68,7 +73,7 @@ final class LinePanel {
   }
 
   /** Draws the curves, with the first one on top. */
-  void draw(String heading, List<Curve> curves, Optional<AxisTicks.Tick> limit) {
+  public void draw(String heading, List<Curve> curves, Optional<AxisTicks.Tick> limit) {
     pen.bold().text(heading, area.getX(), headingY(), area.getWidth());
     drawScale();
     drawStops();
@@ -83,7 +88,7 @@ final class LinePanel {
   }
 
   /** Numbers the curves from 1 at their right ends, and separates numbers that would overlap. */
-  void number(List<Curve> curves) {
+  public void number(List<Curve> curves) {
     ToDoubleFunction<Curve> end = curve -> y(curve.dots().getLast().value().middle());
     List<Curve> upwards =
         curves.stream().sorted(Comparator.comparingDouble(end).reversed()).toList();
@@ -99,7 +104,7 @@ final class LinePanel {
   }
 
   /** Shades the background at one value of the x axis. Call it before drawing anything else. */
-  void highlight(int place) {
+  public void highlight(int place) {
     pen.in(ChartStyle.band(0)).box(x(place) - 16, area.getY(), 32, area.getHeight());
   }
 

@@ -2,6 +2,11 @@ package dev.faultline.reports;
 
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartPanelPreparer;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.NinesScale;
 import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Arrays;

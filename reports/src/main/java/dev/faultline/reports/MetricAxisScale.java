@@ -1,6 +1,9 @@
 package dev.faultline.reports;
 
-import dev.faultline.reports.AxisTicks.Tick;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.AxisTicks.Tick;
+import dev.faultline.reports.plot.NinesScale;
+import dev.faultline.reports.plot.SeedSpread;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
  * @param place maps a value to its position, from 0 at the start of the axis to 1 at its end
  * @param hasFailures whether the end of the axis stands for operations that never succeeded
  */
-record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasFailures) {
+public record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasFailures) {
   /** The position at which finite values end, on an axis that shows failures. */
   static final double FINITE = 0.92;
 
@@ -27,7 +30,7 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
   private static final double MARGIN = 1.2;
 
   /** Returns a logarithmic axis for nanoseconds, some of which may be infinite. */
-  static MetricAxisScale latency(Stream<SeedSpread> spreads, Collection<Double> limits) {
+  public static MetricAxisScale latency(Stream<SeedSpread> spreads, Collection<Double> limits) {
     List<Double> values =
         Stream.concat(
                 spreads.flatMap(it -> Stream.of(it.low(), it.middle(), it.high())), limits.stream())
@@ -66,17 +69,17 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
   }
 
   /** Returns a linear axis from 0, for nanoseconds. */
-  static MetricAxisScale duration(double greatest) {
+  public static MetricAxisScale duration(double greatest) {
     return linear(0, greatest > 0 ? greatest : 1e9, MetricAxisScale::time);
   }
 
   /** Returns a linear axis from 0, for rates per second. */
-  static MetricAxisScale rate(double greatest) {
+  public static MetricAxisScale rate(double greatest) {
     return linear(0, Math.max(1, greatest), value -> NumberFormats.plain(value) + "/s");
   }
 
   /** Returns an availability axis: in nines, or linear and starting no higher than {@code from}. */
-  static MetricAxisScale availability(
+  public static MetricAxisScale availability(
       List<SeedSpread> shares, Optional<Double> limit, double from) {
     double least = shares.stream().mapToDouble(SeedSpread::low).min().orElse(0);
     if (!NinesScale.isPreferable(least, limit.stream().toList())) {
@@ -113,14 +116,14 @@ record MetricAxisScale(DoubleUnaryOperator place, List<Tick> ticks, boolean hasF
   }
 
   /** Formats nanoseconds; infinity stands for a failed operation. */
-  static String time(double nanos) {
+  public static String time(double nanos) {
     if (Double.isInfinite(nanos)) {
       return "failed";
     }
     return nanos == 0 ? "0" : NumberFormats.scaledDuration(Math.round(nanos));
   }
 
-  double at(double value) {
+  public double at(double value) {
     return place.applyAsDouble(value);
   }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.SeedSpread;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;
 import java.util.List;
@@ -7,12 +10,12 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntFunction;
 
 /** One figure in several cases, as labelled horizontal bars. An inexact value has a hollow bar. */
-record MetricBarChart(List<MetricSpreadOverSeeds> cases, IntFunction<Color> colors) {
+public record MetricBarChart(List<MetricSpreadOverSeeds> cases, IntFunction<Color> colors) {
   private static final int THICKNESS = 10;
   private static final int MARGIN = 16;
 
   /** Draws a row for each case into the area, and the figure's description above it. */
-  void draw(ChartPainter pen, Rectangle2D area) {
+  public void draw(ChartPainter pen, Rectangle2D area) {
     drawHeading(pen.in(ChartStyle.LABEL_FONT).in(ChartStyle.BLACK), area);
     ChartPainter small = pen.in(ChartStyle.LANE_FONT);
     double labels = cases.stream().mapToDouble(each -> small.width(each.text())).max().orElse(0);

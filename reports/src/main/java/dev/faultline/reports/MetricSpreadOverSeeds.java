@@ -3,6 +3,7 @@ package dev.faultline.reports;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricValue;
+import dev.faultline.reports.plot.SeedSpread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +65,7 @@ public record MetricSpreadOverSeeds(Metric figure, List<MetricValue> seeds) {
         .orElse("-");
   }
 
-  static String coverage(long measured, int seeds) {
+  public static String coverage(long measured, int seeds) {
     return measured == seeds ? "" : " (" + measured + "/" + seeds + ")";
   }
 

@@ -6,6 +6,12 @@ import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricReportSection;
 import dev.faultline.figures.Panel;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartPanelPreparer;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.LineStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
@@ -75,7 +81,7 @@ final class MetricsChart {
   }
 
   /** Returns the chart; empty if there is nothing to draw. */
-  Optional<ChartWithHeight> chart(String title, ChartContext context) {
+  public Optional<ChartWithHeight> chart(String title, ChartContext context) {
     if (figures.isEmpty() && panels.stream().allMatch(each -> each.all().isEmpty())) {
       return Optional.empty();
     }

@@ -1,5 +1,9 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.StepRenderer;
 import java.awt.Graphics2D;
 import java.awt.Shape;
 import java.awt.geom.Rectangle2D;
@@ -22,7 +26,7 @@ final class PlotOverlayAnnotation extends AbstractXYAnnotation {
   }
 
   /** Returns a plot with named rows that contains only a custom drawing. */
-  static XYPlot plot(
+  public static XYPlot plot(
       int rows, List<AxisTicks.Tick> names, BiConsumer<Graphics2D, Rectangle2D> drawing) {
     NumberAxis axis = AxisTicks.linear("", 0, rows, names);
     axis.setTickLabelFont(ChartStyle.LANE_FONT);
@@ -50,7 +54,7 @@ final class PlotOverlayAnnotation extends AbstractXYAnnotation {
   }
 
   /** Returns a panel with a custom drawing, which may put labels into the margins. */
-  static ChartLayout.Panel panel(int height, BiConsumer<ChartPainter, Rectangle2D> drawing) {
+  public static ChartLayout.Panel panel(int height, BiConsumer<ChartPainter, Rectangle2D> drawing) {
     XYPlot plot =
         plot(
             1,

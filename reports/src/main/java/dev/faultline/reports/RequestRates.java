@@ -3,7 +3,8 @@ package dev.faultline.reports;
 import dev.faultline.history.OperationSummary;
 import dev.faultline.metrics.Availability;
 import dev.faultline.metrics.Windows;
-import dev.faultline.reports.StepRenderer.SeriesStyle;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.StepRenderer.SeriesStyle;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.work.Period;
 import dev.faultline.work.ServerLoad;
@@ -36,16 +37,16 @@ public record RequestRates(
   private static final int WINDOWS_PER_CLIPPED_PEAK = 30;
 
   /** The three plotted request rates, in drawing order from back to front. */
-  enum Line {
+  public enum Line {
     ATTEMPTS,
     OFFERED,
     GOODPUT;
 
-    String label() {
+    public String label() {
       return this == ATTEMPTS ? "attempts at servers" : name().toLowerCase(Locale.ROOT);
     }
 
-    SeriesStyle style() {
+    public SeriesStyle style() {
       return switch (this) {
         case ATTEMPTS -> new SeriesStyle(ChartStyle.GAUGE_LINE, 1.6f, false);
         case OFFERED -> new SeriesStyle(ChartStyle.BLACK, 1.1f, false);
@@ -79,7 +80,7 @@ public record RequestRates(
     return new ChartTimeWindows(new Windows(window, (int) Math.ceilDiv(until, window)), until);
   }
 
-  ChartTimeWindows timeline() {
+  public ChartTimeWindows timeline() {
     return timeline(window, until);
   }
 
@@ -89,7 +90,7 @@ public record RequestRates(
         .toList();
   }
 
-  List<Double> values(Line line) {
+  public List<Double> values(Line line) {
     return switch (line) {
       case ATTEMPTS -> attempts;
       case OFFERED -> offered;

@@ -1,5 +1,8 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.work.ServerLoad;
@@ -48,7 +51,7 @@ final class ServerLoadChart {
     }
   }
 
-  ChartWithHeight chart() {
+  public ChartWithHeight chart() {
     return layout.stack(numbers(), panels);
   }
 

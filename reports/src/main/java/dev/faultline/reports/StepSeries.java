@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.metrics.Windows;
+import dev.faultline.reports.plot.StepRenderer;
+import dev.faultline.reports.plot.TimeAxisScale;
 import java.util.function.IntToDoubleFunction;
 import org.jfree.data.xy.DefaultXYDataset;
 

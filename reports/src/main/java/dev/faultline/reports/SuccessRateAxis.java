@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.metrics.Availability.Counts;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.NinesScale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +55,7 @@ record SuccessRateAxis(Optional<NinesScale> nines) {
         nines.isPresent() ? "success (nines)" : "success share", 0, 103, ticks());
   }
 
-  List<AxisTicks.Tick> ticks() {
+  public List<AxisTicks.Tick> ticks() {
     List<AxisTicks.Tick> ticks = new ArrayList<>();
     if (nines.isPresent()) {
       for (AxisTicks.Tick tick : nines.get().ticks()) {

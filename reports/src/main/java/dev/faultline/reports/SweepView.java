@@ -1,6 +1,8 @@
 package dev.faultline.reports;
 
 import dev.faultline.check.WorstSpan;
+import dev.faultline.reports.plot.SeedSpread;
+import dev.faultline.reports.sweep.SweepCharts;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +127,7 @@ public record SweepView(
       boolean isBroken,
       Map<String, SeedSpread> judged) {
 
-    SeedSpread percentile(double percent) {
+    public SeedSpread percentile(double percent) {
       return Objects.requireNonNull(latency.get(percent));
     }
   }
@@ -133,22 +135,22 @@ public record SweepView(
   /**
    * Returns whether the compared points all belong to a single line, in the order of the x axis.
    */
-  boolean isOneLine() {
+  public boolean isOneLine() {
     return along.isPresent() && at.isEmpty();
   }
 
   /** Returns the end of a heading: " at" the compared x value, " by" the x setting, or nothing. */
-  String where() {
+  public String where() {
     return at.map(value -> " at " + value)
         .or(() -> along.map(axis -> " by " + axis.name()))
         .orElse("");
   }
 
-  Optional<Double> limit(double percent) {
+  public Optional<Double> limit(double percent) {
     return Optional.ofNullable(limits.get(percent));
   }
 
-  Stream<Measured> pointsOfLines() {
+  public Stream<Measured> pointsOfLines() {
     return lines.stream().flatMap(line -> line.points().stream());
   }
 
@@ -157,7 +159,7 @@ public record SweepView(
    * s}, or one value if all points agree. A percentile is infinite if too few operations succeeded
    * to reach it.
    */
-  static String range(
+  public static String range(
       Stream<Measured> points,
       Function<Measured, SeedSpread> measure,
       DoubleFunction<String> print) {

@@ -1,5 +1,7 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
 import java.awt.BasicStroke;
 import java.awt.Graphics2D;
 import java.awt.geom.Line2D;

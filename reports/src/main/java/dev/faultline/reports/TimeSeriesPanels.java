@@ -2,6 +2,13 @@ package dev.faultline.reports;
 
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.Panel;
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartPanelPreparer;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.LineStyle;
+import dev.faultline.reports.plot.StepRenderer;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.values.NumberFormats;
 import java.awt.Color;
 import java.awt.geom.Rectangle2D;

@@ -1,6 +1,9 @@
 package dev.faultline.reports;
 
 import dev.faultline.check.WorstSpan;
+import dev.faultline.reports.plot.ChartPainter;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import java.awt.BasicStroke;
 import java.awt.geom.Path2D;
 import java.util.function.DoubleUnaryOperator;

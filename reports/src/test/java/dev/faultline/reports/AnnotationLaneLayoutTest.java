@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.reports.AnnotationLaneLayout.Bar;
 import dev.faultline.reports.AnnotationLaneLayout.Span;
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
+import dev.faultline.reports.plot.ChartStyle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -12,6 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.history.Outcome;
+import dev.faultline.reports.plot.ChartImage;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.RunResult;
 import java.util.List;

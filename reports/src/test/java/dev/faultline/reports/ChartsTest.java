@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.history.Outcome;
+import dev.faultline.reports.plot.ChartFiles;
+import dev.faultline.reports.plot.ParallelTasks;
+import dev.faultline.reports.plot.ReportException;
 import dev.faultline.simulation.RunResult;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

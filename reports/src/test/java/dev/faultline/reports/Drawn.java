@@ -1,5 +1,6 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.ChartWithHeight;
 import dev.faultline.simulation.RunResult;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,7 @@ import org.jfree.chart.ui.Layer;
 import org.jfree.data.xy.XYDataset;
 
 /** Looks into charts. */
-final class Drawn {
+public final class Drawn {
   private Drawn() {}
 
   /** The plots of the data, without the lanes above them. */
@@ -63,11 +64,11 @@ final class Drawn {
     return labels;
   }
 
-  static ChartWithHeight availability(RunResult result, String scenario) {
+  public static ChartWithHeight availability(RunResult result, String scenario) {
     return AvailabilityChart.of(result, ChartContext.of(scenario));
   }
 
-  static ChartWithHeight latency(RunResult result, String scenario) {
+  public static ChartWithHeight latency(RunResult result, String scenario) {
     return LatencyChart.of(result, ChartContext.of(scenario));
   }
 }

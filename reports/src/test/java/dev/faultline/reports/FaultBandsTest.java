@@ -8,6 +8,8 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultLabelDetails;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.reports.FaultBands.Band;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,8 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Panel.Point;
+import dev.faultline.reports.plot.ChartPanelPreparer;
+import dev.faultline.reports.plot.CurveArithmetic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.reports.plot.ChartImage;
+import dev.faultline.reports.plot.ChartStyle;
 import dev.faultline.service.KvResult;
 import dev.faultline.simulation.RunResult;
 import java.util.List;

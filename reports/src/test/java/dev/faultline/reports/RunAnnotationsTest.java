@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.reports.AnnotationLaneLayout.SpanType;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.servicelevel.OperationSubject;
 import dev.faultline.servicelevel.SubjectOutage;

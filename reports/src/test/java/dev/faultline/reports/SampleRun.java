@@ -30,8 +30,8 @@ import java.util.TreeMap;
 
 /** Invents results of runs that look like real ones; the same every time. */
 public final class SampleRun {
-  static final long MILLIS = 1_000_000L;
-  static final long SECONDS = 1_000 * MILLIS;
+  public static final long MILLIS = 1_000_000L;
+  public static final long SECONDS = 1_000 * MILLIS;
 
   private static final long TIME_LIMIT = SECONDS;
 
@@ -45,7 +45,7 @@ public final class SampleRun {
   private final long end;
 
   /** A run whose recovery ends at {@code end}. */
-  SampleRun(long duration, long end) {
+  public SampleRun(long duration, long end) {
     this.duration = duration;
     this.end = end;
   }
@@ -117,7 +117,7 @@ public final class SampleRun {
   }
 
   /** Clients ask at a steady rate until the end. */
-  SampleRun load(double perSecond) {
+  public SampleRun load(double perSecond) {
     long gap = (long) (SECONDS / perSecond);
     for (long due = gap; due < end; due += gap) {
       long intended = Math.min(end - 1, due + random.nextLong(gap + 1));
@@ -138,13 +138,13 @@ public final class SampleRun {
   }
 
   /** One operation with a given latency and outcome. */
-  SampleRun operation(long intended, long latency, Outcome<?> outcome) {
+  public SampleRun operation(long intended, long latency, Outcome<?> outcome) {
     Operation operation = operation(history.size(), intended, intended + latency, outcome);
     history.add(operation);
     return this;
   }
 
-  RunResult result() {
+  public RunResult result() {
     RunMeasurements none = RunMeasurements.NONE;
     OperationStatsAccumulator totals = new OperationStatsAccumulator(new Period(0, duration, 1));
     history.stream()
@@ -167,7 +167,7 @@ public final class SampleRun {
             Optional.empty()));
   }
 
-  RunResult result(RunMeasurements readings) {
+  public RunResult result(RunMeasurements readings) {
     Verdict verdict = violations.isEmpty() ? Verdict.PASS : Verdict.VIOLATION;
     return new RunResult(
         1,

@@ -4,6 +4,9 @@ import static dev.faultline.reports.SampleRun.MILLIS;
 import static dev.faultline.reports.SampleRun.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.values.Durations;
 import java.util.List;
 import net.jqwik.api.ForAll;

@@ -3,6 +3,10 @@ package dev.faultline.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.history.RunMeasurements;
+import dev.faultline.reports.plot.ChartImage;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ChartWithHeight;
+import dev.faultline.reports.plot.TimeAxisScale;
 import dev.faultline.servicelevel.MeasuredOutages;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeNames;

@@ -2,7 +2,7 @@ package dev.faultline.benchmark;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
 import java.util.List;

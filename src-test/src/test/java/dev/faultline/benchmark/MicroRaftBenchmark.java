@@ -3,7 +3,7 @@ package dev.faultline.benchmark;
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;

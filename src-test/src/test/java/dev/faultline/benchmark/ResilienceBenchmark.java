@@ -3,7 +3,7 @@ package dev.faultline.benchmark;
 import dev.faultline.protocols.balancer.policy.StandardPolicy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

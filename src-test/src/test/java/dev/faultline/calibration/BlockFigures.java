@@ -8,7 +8,7 @@ import dev.faultline.protocols.blocks.placement.PlacementPolicyKind;
 import dev.faultline.protocols.blocks.placement.RackTopology;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.faultline.calibration;
 
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.faultline.cli.InProcess;
 import dev.faultline.cli.InProcess.Done;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.sweep.RunSummary;
 import dev.faultline.values.Semantics;
 import java.io.File;

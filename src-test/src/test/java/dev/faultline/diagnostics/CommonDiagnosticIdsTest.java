@@ -8,7 +8,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.faultline.documentation.Page.Block;
 import dev.faultline.documentation.PageFollower.Ran;
 import dev.faultline.documentation.PageFollower.Scope;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.faultline.documentation;
 
-import dev.faultline.scenario.Glossary;
-import dev.faultline.scenario.Glossary.Setting;
 import dev.faultline.scenario.Protocols;
+import dev.faultline.scenario.file.Glossary;
+import dev.faultline.scenario.file.Glossary.Setting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.values.About;
 import dev.faultline.values.RecordShape;

@@ -7,7 +7,7 @@ import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.time.Duration;

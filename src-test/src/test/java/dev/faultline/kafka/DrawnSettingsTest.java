@@ -10,7 +10,7 @@ import dev.faultline.protocols.kafka.config.RebalanceProtocol;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.testkit.scenario.Scenarios;
 import dev.faultline.values.NodeId;

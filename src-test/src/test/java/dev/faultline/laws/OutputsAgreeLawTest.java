@@ -14,7 +14,7 @@ import dev.faultline.output.record.ReportPageDataAssembler;
 import dev.faultline.output.record.ResultJson;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Verdict;
 import dev.faultline.cli.InProcess.Done;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;

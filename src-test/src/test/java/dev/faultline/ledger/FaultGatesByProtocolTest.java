@@ -13,7 +13,7 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.output.terminal.RunSummaryFormatter;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;

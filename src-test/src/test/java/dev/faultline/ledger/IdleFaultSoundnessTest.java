@@ -8,7 +8,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Operation;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;

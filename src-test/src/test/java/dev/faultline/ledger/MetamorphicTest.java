@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.library.BuiltInModels;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

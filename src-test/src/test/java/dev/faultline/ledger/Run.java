@@ -6,7 +6,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.output.record.ResultJson;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -10,7 +10,7 @@ import dev.faultline.explore.Explorer;
 import dev.faultline.explore.search.SearchLimits;
 import dev.faultline.explore.search.SearchListener;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;

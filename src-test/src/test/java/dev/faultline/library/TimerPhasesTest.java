@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.protocols.balancer.health.HealthFact;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.Detection;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.faultline.protocols.hashing.Modulo;
 import dev.faultline.protocols.kit.FailureDomains;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ForwardingDeployment;

@@ -7,7 +7,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.history.OperationClass;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Timeout;
 import dev.faultline.values.Durations;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Simulation;

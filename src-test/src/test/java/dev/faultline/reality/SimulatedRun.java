@@ -5,7 +5,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,5 +1,9 @@
 package dev.faultline.reports;
 
+import dev.faultline.reports.plot.AxisTicks;
+import dev.faultline.reports.plot.ChartImage;
+import dev.faultline.reports.plot.ChartStyle;
+import dev.faultline.reports.plot.ReportException;
 import java.awt.AWTError;
 import java.awt.BasicStroke;
 import java.awt.Color;

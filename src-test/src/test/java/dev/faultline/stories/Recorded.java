@@ -6,7 +6,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Retention;
 import java.nio.file.Path;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.faultline.reports.story.ExplanationInput;
 import dev.faultline.reports.story.Story;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.stateview.ShapeChange;
 import dev.faultline.trace.Fact;

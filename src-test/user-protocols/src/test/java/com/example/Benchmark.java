@@ -2,7 +2,7 @@ package com.example;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Protocol;
 import java.io.IOException;
 import java.io.UncheckedIOException;

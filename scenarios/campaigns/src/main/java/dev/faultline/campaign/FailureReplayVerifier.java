@@ -7,7 +7,7 @@ import dev.faultline.execution.OutOfMemoryReserve;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import dev.faultline.simulation.Deployment;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.faultline.comparison;
 
 import dev.faultline.comparison.RankedFigure.Sample;
-import dev.faultline.reports.SeedSpread;
-import dev.faultline.scenario.form.WordListFormatter;
+import dev.faultline.reports.plot.SeedSpread;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.util.ArrayList;

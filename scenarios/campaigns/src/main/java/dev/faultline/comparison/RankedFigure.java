@@ -1,6 +1,6 @@
 package dev.faultline.comparison;
 
-import dev.faultline.reports.SeedSpread;
+import dev.faultline.reports.plot.SeedSpread;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.servicelevel.Significance;

@@ -1,6 +1,6 @@
 package dev.faultline.execution;
 
-import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.plot.ParallelTasks;
 
 /**
  * Ends work at its next report of progress if the thread has been interrupted, by throwing a {@link

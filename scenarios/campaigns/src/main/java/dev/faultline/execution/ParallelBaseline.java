@@ -1,6 +1,6 @@
 package dev.faultline.execution;
 
-import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.plot.ParallelTasks;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;

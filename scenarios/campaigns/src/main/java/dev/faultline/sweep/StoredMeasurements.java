@@ -9,7 +9,7 @@ import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnitNames;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
-import dev.faultline.reports.ChartPanelPreparer;
+import dev.faultline.reports.plot.ChartPanelPreparer;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
 import java.util.Map;

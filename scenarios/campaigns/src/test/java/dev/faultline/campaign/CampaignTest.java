@@ -9,7 +9,7 @@ import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.io.IOException;

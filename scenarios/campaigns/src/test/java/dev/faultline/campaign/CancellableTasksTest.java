@@ -7,7 +7,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

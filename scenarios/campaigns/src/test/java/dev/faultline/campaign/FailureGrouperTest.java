@@ -6,7 +6,7 @@ import dev.faultline.campaign.run.SeedRun;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.StalledSystemState;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

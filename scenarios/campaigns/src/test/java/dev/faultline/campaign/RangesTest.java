@@ -10,7 +10,7 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import dev.faultline.execution.CompletedRun;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.LockingTestProtocol;
 import java.util.List;

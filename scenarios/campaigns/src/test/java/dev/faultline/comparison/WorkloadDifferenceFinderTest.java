@@ -3,7 +3,7 @@ package dev.faultline.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.DefinesWork;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.faultline.explore.search.SearchListener;
 import dev.faultline.explore.search.SearchResult.End;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

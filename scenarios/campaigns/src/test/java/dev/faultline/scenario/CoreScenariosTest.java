@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.check.Violation;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

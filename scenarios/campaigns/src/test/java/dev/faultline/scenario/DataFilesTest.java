@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.Durations;
 import dev.faultline.workload.Arrivals;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.history.Operation;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.service.DecisionOperation.Propose;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.protocols.raft.RaftConfig;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.DurationRange;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,8 @@ import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.campaign.shrink.Shrinker;
 import dev.faultline.check.Violation;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.workload.Arrivals;

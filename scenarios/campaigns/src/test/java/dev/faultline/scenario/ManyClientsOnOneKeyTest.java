@@ -7,6 +7,7 @@ import dev.faultline.check.Linearizability;
 import dev.faultline.check.Linearizability.Report;
 import dev.faultline.check.LinearizabilityValidation;
 import dev.faultline.check.Verdict;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.service.KvModel;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;

@@ -8,6 +8,8 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.check.Violation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.metrics.ClientStatistics;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Semantics;
 import dev.faultline.values.Share;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.history.Outcome;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;

@@ -8,6 +8,8 @@ import dev.faultline.protocols.multipaxos.MultiPaxosConfig;
 import dev.faultline.protocols.paxos.PaxosConfig;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.faultline.history.Latencies;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

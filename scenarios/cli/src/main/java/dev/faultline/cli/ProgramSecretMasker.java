@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.scenario.ScenarioOptionsPlugin;
-import dev.faultline.scenario.SecretExtractor;
+import dev.faultline.scenario.file.SecretExtractor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

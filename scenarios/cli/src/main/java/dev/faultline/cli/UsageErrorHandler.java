@@ -1,8 +1,8 @@
 package dev.faultline.cli;
 
 import dev.faultline.output.support.FamilyOptions;
-import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.SpellingSuggester;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

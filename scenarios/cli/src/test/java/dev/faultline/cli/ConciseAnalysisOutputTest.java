@@ -12,7 +12,7 @@ import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.output.terminal.ToleranceSummary;
 import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.ProbeProtocol.Behaviour;
 import java.nio.file.Path;
 import java.util.List;

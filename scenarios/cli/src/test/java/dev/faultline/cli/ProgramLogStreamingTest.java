@@ -10,7 +10,7 @@ import dev.faultline.output.record.RunFolder;
 import dev.faultline.output.support.RunRecorder;
 import dev.faultline.output.terminal.RunProgressReporter;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Simulation;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

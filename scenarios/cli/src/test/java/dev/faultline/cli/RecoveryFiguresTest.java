@@ -9,7 +9,7 @@ import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import java.util.List;

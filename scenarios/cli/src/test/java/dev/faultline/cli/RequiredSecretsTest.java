@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.SecretExtractor;
 import dev.faultline.scenario.SecretVariables;
+import dev.faultline.scenario.file.SecretExtractor;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.testkit.ProbeProtocol;

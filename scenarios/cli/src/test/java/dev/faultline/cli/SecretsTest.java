@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cli.Shell.Answer;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.SecretOverrideMasker;
+import dev.faultline.scenario.file.SecretOverrideMasker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.faultline.outside;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.io.PrintWriter;

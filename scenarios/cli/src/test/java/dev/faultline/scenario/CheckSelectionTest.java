@@ -11,6 +11,8 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.Progress;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.service.KvModel;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;

@@ -8,6 +8,8 @@ import dev.faultline.execution.ClientLoadDiagnostics;
 import dev.faultline.history.GaugeSeries;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Retention;

@@ -7,6 +7,7 @@ import dev.faultline.check.CheckResult;
 import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.output.record.ResultJson;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.LockingTestProtocol;

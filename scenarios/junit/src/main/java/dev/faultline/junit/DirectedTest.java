@@ -7,7 +7,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;

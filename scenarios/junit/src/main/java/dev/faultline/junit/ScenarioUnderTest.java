@@ -4,7 +4,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.output.record.ChecksumComment;
 import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.Fault;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
 import java.io.IOException;

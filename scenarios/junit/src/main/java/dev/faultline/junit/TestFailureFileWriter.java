@@ -18,7 +18,7 @@ import dev.faultline.output.support.ShellCommand;
 import dev.faultline.outside.Agent;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

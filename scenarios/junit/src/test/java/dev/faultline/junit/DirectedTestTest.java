@@ -12,7 +12,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.RegisterOperation;
 import dev.faultline.service.RegisterResult;

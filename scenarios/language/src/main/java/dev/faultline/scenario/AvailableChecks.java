@@ -37,7 +37,7 @@ public record AvailableChecks(
     boolean isLinearizable,
     List<ConsistencyModel> models,
     List<ConsistencyModel> guaranteed) {
-  static final String LINEARIZABLE = LinearizabilityValidation.NAME;
+  public static final String LINEARIZABLE = LinearizabilityValidation.NAME;
 
   /**
    * The violations that the engine detects itself: nondeterminism, exceptions, no progress and
@@ -108,7 +108,7 @@ public record AvailableChecks(
         .toList();
   }
 
-  List<String> names() {
+  public List<String> names() {
     List<String> names = new ArrayList<>();
     models.forEach(model -> names.add(model.key()));
     names.addAll(ofService);
@@ -118,7 +118,7 @@ public record AvailableChecks(
   }
 
   /** Returns the names under which violations of these checks are reported. */
-  List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
+  public List<String> violationNames(List<Check> checks, Deployment<?> deployment) {
 
     List<String> ofNodes =
         deployment

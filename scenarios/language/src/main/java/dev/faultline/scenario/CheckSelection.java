@@ -84,7 +84,7 @@ public final class CheckSelection {
    *
    * @param hasList whether the file has the key {@code checks}; if not, it was read with defaults
    */
-  static Scenario complete(
+  public static Scenario complete(
       Scenario read, boolean hasList, AvailableChecks available, Optional<Service> service) {
     SkippedChecks skipped = SkippedChecks.in(read.extensions());
     if (hasOwnList(read)) {
@@ -111,7 +111,7 @@ public final class CheckSelection {
    * Returns what a file has to state to get the checks of a scenario. Its list is empty if the file
    * needs no key {@code checks}.
    */
-  static Scenario forFile(Scenario scenario, AvailableChecks available) {
+  public static Scenario forFile(Scenario scenario, AvailableChecks available) {
     List<String> tooLarge = unlisted(scenario).tooLarge();
     Stream<String> removed =
         names(missingFrom(scenario.checks(), scenario.system(), scenario.recovery(), available))

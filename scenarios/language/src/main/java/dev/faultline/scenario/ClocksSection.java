@@ -6,14 +6,14 @@ import dev.faultline.values.Drift;
 import java.time.Duration;
 
 /** The YAML keys of the clock settings. Each node draws its own drift and offset. */
-record ClocksSection(
+public record ClocksSection(
     @About("The maximum clock drift, in either direction.") Drift drift,
     @About("The maximum initial offset of a wall clock, in either direction.") Duration offset) {
-  static ClocksSection of(ClockSettings settings) {
+  public static ClocksSection of(ClockSettings settings) {
     return new ClocksSection(settings.drift(), settings.offset());
   }
 
-  ClockSettings settings() {
+  public ClockSettings settings() {
     return new ClockSettings(drift, offset);
   }
 }

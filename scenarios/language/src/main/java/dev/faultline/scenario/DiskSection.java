@@ -6,7 +6,7 @@ import dev.faultline.values.About;
 import dev.faultline.values.Share;
 
 /** The YAML keys of the disk settings, which apply to all servers. */
-record DiskSection(
+public record DiskSection(
     @About("The latency of a disk sync (fsync).") Distribution sync,
     @About("Share of unsynced writes that a crash corrupts, rather than keeps or loses.")
         Share damage,
@@ -14,12 +14,12 @@ record DiskSection(
         boolean holes,
     @About("Whether reads detect corruption; if false, they return a wrong value.")
         boolean checksums) {
-  static DiskSection of(DiskSettings settings) {
+  public static DiskSection of(DiskSettings settings) {
     return new DiskSection(
         settings.sync(), settings.damage(), settings.holes(), settings.checksums());
   }
 
-  DiskSettings settings() {
+  public DiskSettings settings() {
     return new DiskSettings(sync, damage, holes, checksums);
   }
 }

@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
  * describes the fault rather than its list position: {@code crash-32s}, {@code pause-every-5s}.
  * Duplicates get a numeric suffix.
  */
-final class FaultIds {
-  static final Codec<String> CODEC =
+public final class FaultIds {
+  public static final Codec<String> CODEC =
       Codecs.pattern(
           "an id of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
           "^[A-Za-z0-9][A-Za-z0-9_.-]{0,99}$");
@@ -46,14 +46,14 @@ final class FaultIds {
    *
    * @param list the YAML list of the faults, for error positions
    */
-  static List<Fault> complete(List<Fault> faults, Value list) {
+  public static List<Fault> complete(List<Fault> faults, Value list) {
     List<Fault> complete = named(faults, new HashSet<>(explicitIds(faults, list).keySet()));
     rejectInjectionIds(complete, list);
     return complete;
   }
 
   /** Returns the faults with generated ids in place of their own. */
-  static List<Fault> regenerated(List<Fault> faults) {
+  public static List<Fault> regenerated(List<Fault> faults) {
     return named(faults.stream().map(fault -> fault.named("")).toList(), new HashSet<>());
   }
 

@@ -97,11 +97,11 @@ public final class LanguageExtensions {
     return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 
-  List<String> sectionKeys() {
+  public List<String> sectionKeys() {
     return sections.stream().map(Entry::key).toList();
   }
 
-  Sections readSections(Keys scenario, Codecs codecs) {
+  public Sections readSections(Keys scenario, Codecs codecs) {
     return new Sections(
         sections.stream()
             .flatMap(
@@ -110,7 +110,7 @@ public final class LanguageExtensions {
   }
 
   /** Writes the sections; throws rather than leave out one that has no key. */
-  List<Tree.Entry> writeSections(Sections values, Codecs codecs) {
+  public List<Tree.Entry> writeSections(Sections values, Codecs codecs) {
     return values.values().stream()
         .map(value ->
             sections.stream()
@@ -123,7 +123,7 @@ public final class LanguageExtensions {
         .toList();
   }
 
-  void addSectionsTo(ObjectNode properties, Schemas schemas, Codecs codecs) {
+  public void addSectionsTo(ObjectNode properties, Schemas schemas, Codecs codecs) {
     for (Entry<Record> section : sections) {
       schemas.addProperty(
           properties, section.key(), section.about(), section.codec().apply(codecs));
@@ -131,11 +131,11 @@ public final class LanguageExtensions {
   }
 
   /** Adds the description of each gate, by its key. */
-  void describeGates(Map<String, String> descriptions) {
+  public void describeGates(Map<String, String> descriptions) {
     gates.forEach(gate -> descriptions.put(gate.key(), gate.about()));
   }
 
-  OneOfCodec<Validation> addGatesTo(OneOfCodec<Validation> limits, Codecs codecs) {
+  public OneOfCodec<Validation> addGatesTo(OneOfCodec<Validation> limits, Codecs codecs) {
     OneOfCodec<Validation> all = limits;
     for (Entry<Validation> gate : gates) {
       all = all.or(gate.key(), gate.about(), gate.type()::isInstance, gate.codec().apply(codecs));

@@ -18,14 +18,14 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for a gate on a system's own figure: {@code { bytesMoved: { atMost: 1GB } }}. */
-record MetricThresholdCodec() implements Codec<MetricThreshold> {
-  static final String KEY = Metric.GATE;
-  static final String OF = Metric.OF;
+public record MetricThresholdCodec() implements Codec<MetricThreshold> {
+  public static final String KEY = Metric.GATE;
+  public static final String OF = Metric.OF;
 
   private static final List<Comparison> COMPARISONS =
       List.of(Comparison.AT_LEAST, Comparison.ABOVE, Comparison.AT_MOST, Comparison.BELOW);
 
-  static String keyOf(Comparison comparison) {
+  public static String keyOf(Comparison comparison) {
     return switch (comparison) {
       case AT_LEAST -> "atLeast";
       case ABOVE -> "above";
@@ -64,7 +64,7 @@ record MetricThresholdCodec() implements Codec<MetricThreshold> {
   }
 
   /** Returns the keys that name a figure. */
-  List<Value> figureKeys(Value gate) {
+  public List<Value> figureKeys(Value gate) {
     return gate.keys(this).stream().filter(key -> !Codecs.TEXT.read(key).equals(OF)).toList();
   }
 

@@ -72,7 +72,7 @@ public record NetworkSection(
   /** The default network: a latency of one millisecond, and no loss, duplication or corruption. */
   public static final NetworkSection CALM = calm(Duration.ofMillis(1));
 
-  static NetworkSection calm(Duration latency) {
+  public static NetworkSection calm(Duration latency) {
     return new NetworkSection(
         new Distribution.Constant(latency),
         Share.NONE,
@@ -252,7 +252,7 @@ public record NetworkSection(
   }
 
   /** Returns the settings for the simulation; a link inherits each value that it omits. */
-  NetworkSettings settings() {
+  public NetworkSettings settings() {
     LinkSettings usual =
         new LinkSettings(latency, loss, duplicate, corrupt, burst, fifo, bandwidth);
     return new NetworkSettings(
@@ -315,12 +315,12 @@ public record NetworkSection(
   }
 
   /** Returns whether neither TCP nor datagrams were asked for, so that the system decides. */
-  boolean leavesTransportOpen() {
+  public boolean leavesTransportOpen() {
     return tcp.isEmpty() && !statesDatagrams;
   }
 
   /** Returns a copy that asks for datagrams, unless it has TCP. */
-  NetworkSection withStatedTransport() {
+  public NetworkSection withStatedTransport() {
     RecordShape shape = RecordShape.of(NetworkSection.class);
 
     return (NetworkSection) shape.with(this, shape.size() - 1, true).orElseThrow();

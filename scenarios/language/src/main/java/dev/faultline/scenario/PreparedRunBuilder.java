@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Builds the deployment, settings and checkers of one run from a scenario. */
-final class PreparedRunBuilder {
+public final class PreparedRunBuilder {
   private PreparedRunBuilder() {}
 
   static PreparedRun of(Scenario scenario, Protocols protocols) {
@@ -80,7 +80,7 @@ final class PreparedRunBuilder {
   }
 
   /** Deploys the system and its upgrade, if any, or throws {@link IllegalArgumentException}. */
-  static Deployment<?> deploy(Protocol<?> protocol, SystemSection system) {
+  public static Deployment<?> deploy(Protocol<?> protocol, SystemSection system) {
     Deployment<?> before = version(protocol, system);
     return upgrade(protocol, system)
         .<Deployment<?>>map(after -> Upgradable.of(before, after))
@@ -88,7 +88,7 @@ final class PreparedRunBuilder {
   }
 
   /** Validates and deploys the initial version, or throws {@link IllegalArgumentException}. */
-  static <C extends Record> Deployment<?> checkedVersion(
+  public static <C extends Record> Deployment<?> checkedVersion(
       Protocol<C> protocol, SystemSection system) {
     protocol.check(config(protocol, system.config()));
     return version(protocol, system);
@@ -101,7 +101,7 @@ final class PreparedRunBuilder {
   }
 
   /** Like {@link #checkedVersion} for the upgrade, if any; also checks its compatibility. */
-  static <C extends Record> Optional<Deployment<?>> checkedUpgrade(
+  public static <C extends Record> Optional<Deployment<?>> checkedUpgrade(
       Protocol<C> protocol, SystemSection system) {
     Optional<Deployment<?>> after =
         system.upgraded().map(upgraded -> checkedVersion(protocol, upgraded));
@@ -114,7 +114,7 @@ final class PreparedRunBuilder {
 
   /** Casts a configuration to the protocol's record type. */
   @SuppressWarnings("unchecked")
-  static <C extends Record> C config(Protocol<C> protocol, Record config) {
+  public static <C extends Record> C config(Protocol<C> protocol, Record config) {
     return (C) protocol.defaults().getClass().cast(config);
   }
 
@@ -158,7 +158,7 @@ final class PreparedRunBuilder {
   }
 
   /** Returns the first configuration problem for which the scenario is rejected. */
-  static Optional<ConfigProblem> refusal(Scenario scenario, Protocols protocols) {
+  public static Optional<ConfigProblem> refusal(Scenario scenario, Protocols protocols) {
     Protocol<?> protocol = protocols.guarded(scenario.system().protocol());
     Deployment<?> deployment = deploy(protocol, scenario.system());
     RunSettings run = settings(scenario, deployment, upgrade(protocol, scenario.system()));

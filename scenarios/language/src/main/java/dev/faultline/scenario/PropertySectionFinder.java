@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** Finds the {@link PropertySection}s of a configuration, whose keys may contain dots. */
 public final class PropertySectionFinder {
-  static final List<List<String>> ROOTS =
+  public static final List<List<String>> ROOTS =
       List.of(List.of("system", "config"), List.of("system", "upgrade"), List.of("fuzz", "config"));
 
   private PropertySectionFinder() {}
@@ -37,7 +37,7 @@ public final class PropertySectionFinder {
   }
 
   /** Returns whether a configuration has such a section at its top level. */
-  static boolean areIn(Class<?> config) {
+  public static boolean areIn(Class<?> config) {
     return Stream.of(config.getRecordComponents())
         .anyMatch(component ->
             PropertySection.class.isAssignableFrom(component.getType())
@@ -45,7 +45,7 @@ public final class PropertySectionFinder {
   }
 
   /** Replaces the files of a valid configuration by their keys, so that errors can point there. */
-  static Value withFiles(Value value, RecordCodec<?> codec) {
+  public static Value withFiles(Value value, RecordCodec<?> codec) {
     if (codec.isPropertySection()) {
       return codec.keys(value).mapping();
     }
@@ -77,7 +77,7 @@ public final class PropertySectionFinder {
   }
 
   /** Joins the steps of an override's path that spell one property, or one name in the tree. */
-  static Overrides.Target target(List<String> steps, Tree root, Class<?> config) {
+  public static Overrides.Target target(List<String> steps, Tree root, Class<?> config) {
     if (steps.size() <= 2 || !ROOTS.contains(steps.subList(0, 2))) {
       return Overrides.Target.plain(steps);
     }

@@ -211,7 +211,7 @@ public final class Protocols {
    *
    * @throws ScenarioException when it offers one that does not exist
    */
-  List<Service> offeredBy(Protocol<?> protocol) {
+  public List<Service> offeredBy(Protocol<?> protocol) {
     try {
       return protocol.services().stream().map(name -> service(protocol.name(), name)).toList();
     } catch (IllegalArgumentException unknown) {
@@ -274,11 +274,11 @@ public final class Protocols {
     return new Protocols(byName, classPathError, language, secrets, listener);
   }
 
-  Consumer<Path> fileListener() {
+  public Consumer<Path> fileListener() {
     return fileListener;
   }
 
-  LanguageExtensions language() {
+  public LanguageExtensions language() {
     return language;
   }
 
@@ -291,7 +291,7 @@ public final class Protocols {
   }
 
   /** Rejects a class path that has nothing for this protocol, whose name may be misspelled. */
-  void requireUsefulClassPath(String name) {
+  public void requireUsefulClassPath(String name) {
     if (classPathError.isPresent()
         && SpellingSuggester.nearest(name, names())
             .flatMap(this::find)

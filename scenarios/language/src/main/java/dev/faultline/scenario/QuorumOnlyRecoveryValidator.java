@@ -20,7 +20,7 @@ public final class QuorumOnlyRecoveryValidator {
   }
 
   /** Returns why {@code recovery: core} is invalid here; empty if it is valid or not requested. */
-  static Optional<String> refusal(Scenario scenario, Protocols protocols) {
+  public static Optional<String> refusal(Scenario scenario, Protocols protocols) {
     if (scenario.recovery() != HealingPolicy.CORE) {
       return Optional.empty();
     }

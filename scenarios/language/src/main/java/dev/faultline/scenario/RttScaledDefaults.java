@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Scales a protocol's default settings to the round-trip time of a scenario's network. */
-final class RttScaledDefaults {
+public final class RttScaledDefaults {
   private RttScaledDefaults() {}
 
   /**
    * Returns how long the worst-placed node waits for responses from a majority of servers. Returns
    * empty for a stored run, whose defaults must not be scaled.
    */
-  static Optional<Duration> of(Scenario scenario) {
+  public static Optional<Duration> of(Scenario scenario) {
     if (scenario.isStored()) {
       return Optional.empty();
     }
@@ -32,7 +32,7 @@ final class RttScaledDefaults {
   }
 
   /** Returns the defaults for a round-trip time, or throws {@link ScenarioException}. */
-  static <C extends Record> C defaults(Protocol<C> protocol, Optional<Duration> roundTrip) {
+  public static <C extends Record> C defaults(Protocol<C> protocol, Optional<Duration> roundTrip) {
     try {
       return roundTrip.isPresent() ? protocol.defaults(roundTrip.get()) : protocol.defaults();
     } catch (IllegalArgumentException unfit) {

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  * Reads the text of a scenario file: at most 1 MiB, or 32 MiB if it is a recording or has a
  * schedule.
  */
-final class ScenarioFileReader {
-  static final int MAX_BYTES = 1 << 20;
+public final class ScenarioFileReader {
+  public static final int MAX_BYTES = 1 << 20;
   private static final int MAX_RECORDING_BYTES = 32 << 20;
   private static final int HEAD = 1 << 14;
   private static final Pattern RECORDED = Pattern.compile("(?m)^recorded:");
@@ -29,7 +29,7 @@ final class ScenarioFileReader {
 
   private ScenarioFileReader() {}
 
-  static String read(Path file) {
+  public static String read(Path file) {
     Place place = Place.whole(file.toString());
     if (Files.isDirectory(file)) {
       throw new InputException(place, "expected a scenario file, got a directory");

@@ -61,7 +61,7 @@ public final class SecretVariables {
   }
 
   /** Returns a variable for a setting's value: one that has this value, or else a free one. */
-  String nameFor(String setting, String value) {
+  public String nameFor(String setting, String value) {
     String stem =
         SecretKeyDetector.VARIABLE_PREFIX
             + setting.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_").replaceAll("_$", "");
@@ -72,7 +72,7 @@ public final class SecretVariables {
     return nameOf(value).orElse(name);
   }
 
-  SecretVariables with(String name, String value) {
+  public SecretVariables with(String name, String value) {
     Map<String, String> more = new TreeMap<>(values);
     more.put(name, value);
     return new SecretVariables(more);
@@ -90,12 +90,12 @@ public final class SecretVariables {
    *
    * @throws InputException at a reference whose variable is not set
    */
-  Tree resolved(Tree scenario) {
+  public Tree resolved(Tree scenario) {
     return inSettings(scenario, List.of(), this::resolvedValue);
   }
 
   /** Replaces the values in a scenario by references. */
-  Tree.Mapping withReferences(Tree.Mapping scenario) {
+  public Tree.Mapping withReferences(Tree.Mapping scenario) {
     return values.isEmpty()
         ? scenario
         : (Tree.Mapping) inSettings(scenario, List.of(), this::reference);

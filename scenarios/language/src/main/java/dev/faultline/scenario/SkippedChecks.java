@@ -83,7 +83,7 @@ public record SkippedChecks(List<String> names) {
   }
 
   /** Refuses the first entry of the written section that names no check of the system. */
-  static void refuseUnknown(Value section, Scenario read, AvailableChecks available) {
+  public static void refuseUnknown(Value section, Scenario read, AvailableChecks available) {
     List<String> gates = read.thresholds().stream().map(Validation::name).toList();
     for (Value entry : section.items(CODEC)) {
       String name = Codecs.TEXT.read(entry);

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The keys that limit a gate to part of a run: {@code window: 10s}, {@code during: faults}. */
-final class SloScopeSettings {
-  static final String WINDOW = "window";
+public final class SloScopeSettings {
+  public static final String WINDOW = "window";
   private static final String DURING = "during";
   private static final String FAULTS = "faults";
   private static final Codec<String> PARTS = EnumCodec.of(List.of(FAULTS));

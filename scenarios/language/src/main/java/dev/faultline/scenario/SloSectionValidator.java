@@ -10,19 +10,19 @@ import dev.faultline.workload.WorkloadSettings;
 import java.time.Duration;
 
 /** Rejects an {@code slo} section that could have no effect in its scenario. */
-final class SloSectionValidator {
-  static final String KEY = "slo";
+public final class SloSectionValidator {
+  public static final String KEY = "slo";
 
   private SloSectionValidator() {}
 
   /** Returns the objective that a scenario's runs are judged by. */
-  static ServiceLevelObjective effective(Scenario scenario, Deployment<?> system) {
+  public static ServiceLevelObjective effective(Scenario scenario, Deployment<?> system) {
     return ServiceLevelObjective.of(
         scenario.extensions(), system.capability(ServiceLevelObjective.Provider.class));
   }
 
   /** Must precede the reading of the section, which would only say that it expects a duration. */
-  static void refusePercentiles(Value section) {
+  public static void refusePercentiles(Value section) {
     section
         .get("latency")
         .filter(latency -> latency.tree() instanceof Mapping)
@@ -33,7 +33,7 @@ final class SloSectionValidator {
         });
   }
 
-  static void refuse(Scenario scenario, Deployment<?> system, Value section) {
+  public static void refuse(Scenario scenario, Deployment<?> system, Value section) {
     scenario
         .extensions()
         .get(ServiceLevelObjective.class)

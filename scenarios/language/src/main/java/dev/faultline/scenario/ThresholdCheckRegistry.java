@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** Assigns a YAML key and a codec to each kind of threshold check. */
-final class ThresholdCheckRegistry {
+public final class ThresholdCheckRegistry {
   private ThresholdCheckRegistry() {}
 
   /**
    * Returns the codec that accepts only these operation kinds, facts and messages; an empty list
    * admits any name.
    */
-  static OneOfCodec<Validation> codecs(List<String> kinds, Vocabulary vocabulary) {
+  public static OneOfCodec<Validation> codecs(List<String> kinds, Vocabulary vocabulary) {
     CountThresholdCodec facts = new CountThresholdCodec(Counted.FACTS, vocabulary.factName());
     CountThresholdCodec messages =
         new CountThresholdCodec(Counted.MESSAGES, vocabulary.messageName());

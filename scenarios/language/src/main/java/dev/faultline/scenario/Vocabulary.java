@@ -64,7 +64,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   /** The fact that the kit's {@code DurableServer} reports, which is in no protocol's hierarchy. */
   public static final String FOUND_DAMAGE = "FoundDamage";
 
-  static final Vocabulary ANY = new Vocabulary(List.of(), List.of());
+  public static final Vocabulary ANY = new Vocabulary(List.of(), List.of());
 
   public Vocabulary {
     facts = List.copyOf(facts);
@@ -132,7 +132,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
   }
 
   /** Returns a copy that also has the triggers which these sections define. */
-  Vocabulary withTriggersOf(Sections sections) {
+  public Vocabulary withTriggersOf(Sections sections) {
     Stream<String> defined =
         sections.all(TriggerDefinitions.class).stream()
             .flatMap(section -> section.triggers().keySet().stream());
@@ -145,7 +145,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
    * Returns the codec for the fact that a trigger names. It also accepts {@value #FOUND_DAMAGE},
    * but does not suggest it, because reflection cannot tell whether a system uses the kit.
    */
-  Codec<String> factName() {
+  public Codec<String> factName() {
     if (facts.isEmpty()) {
       return Codecs.TEXT;
     }
@@ -158,7 +158,7 @@ public record Vocabulary(List<String> facts, List<String> messages) {
         FOUND_DAMAGE::equals);
   }
 
-  Codec<String> messageName() {
+  public Codec<String> messageName() {
     return messages.isEmpty() ? Codecs.TEXT : EnumCodec.of(messages);
   }
 

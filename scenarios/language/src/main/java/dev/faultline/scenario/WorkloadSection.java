@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The YAML keys of the {@code workload} section. */
-record WorkloadSection(
+public record WorkloadSection(
     @About("The service that clients use, one that the protocol offers.") String service,
     @About("The number of clients, named c1 onwards.") int clients,
     @About("The maximum number of operations in flight per client; further ones are queued.")
@@ -37,7 +37,7 @@ record WorkloadSection(
     @About(
             "The time after which a client abandons an operation, whose outcome is then unknown. The services agreement, readings and jobs have longer defaults.")
         Duration timeout) {
-  record Keys(
+  public record Keys(
       @About(
               "The number of keys, named k1 onwards. Only a service that uses up its keys, such as decision, accepts unlimited, which is its default.")
           Capacity count,
@@ -49,7 +49,7 @@ record WorkloadSection(
    * Converts workload settings to their YAML keys. It omits {@code open} if clients do not
    * multiplex and have only one operation in flight.
    */
-  static WorkloadSection of(WorkloadSettings settings, boolean multiplexes) {
+  public static WorkloadSection of(WorkloadSettings settings, boolean multiplexes) {
     return new WorkloadSection(
         settings.service(),
         settings.clients(),
@@ -66,7 +66,7 @@ record WorkloadSection(
   }
 
   /** Converts to settings, with the defaults of the protocol and the service for omitted keys. */
-  WorkloadSettings settings(boolean multiplexes, Service used) {
+  public WorkloadSettings settings(boolean multiplexes, Service used) {
     if (!multiplexes
         && open.filter(most -> !most.isUnlimited() && most.most() > SessionPool.LIMIT)
             .isPresent()) {

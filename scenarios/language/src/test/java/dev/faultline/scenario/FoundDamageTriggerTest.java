@@ -10,6 +10,8 @@ import dev.faultline.node.Node;
 import dev.faultline.protocols.kit.DurableServer;
 import dev.faultline.protocols.kit.FoundDamage;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Protocol;

@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.budget.FaultBudgetCheck;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.StartCondition;
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.Share;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,6 +7,7 @@ import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.RunMeasurements;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;

@@ -7,6 +7,7 @@ import dev.faultline.check.InvariantWithIdleOverride;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.PropertyChecker;
 import dev.faultline.protocols.kit.ProtocolSpec;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.ForwardingDeployment;
 import dev.faultline.testkit.ProbeProtocol;

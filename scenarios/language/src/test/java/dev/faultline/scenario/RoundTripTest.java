@@ -2,6 +2,8 @@ package dev.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

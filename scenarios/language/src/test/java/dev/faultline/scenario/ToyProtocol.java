@@ -28,9 +28,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A protocol that can be configured and named, and does nothing. */
-final class ToyProtocol implements Protocol<ToyProtocol.Config> {
+public final class ToyProtocol implements Protocol<ToyProtocol.Config> {
   /** One component of each type that a configuration can have. */
-  record Config(
+  public record Config(
       @About("How long to wait.") DurationRange electionTimeout,
       @About("How often to speak.") Duration heartbeat,
       @About("How many entries, at least 1.") int batch,
@@ -46,7 +46,7 @@ final class ToyProtocol implements Protocol<ToyProtocol.Config> {
       @About("Where to start.") Optional<NodeId> first,
       @About("How long work takes.") Distribution work,
       @About("How it looks.") Shape shape) {
-    Config {
+    public Config {
       weights = List.copyOf(weights);
       if (batch < 1) {
         throw new IllegalArgumentException("batch must be at least 1, got " + batch);
@@ -85,7 +85,7 @@ final class ToyProtocol implements Protocol<ToyProtocol.Config> {
 
   record Stored(String value) implements ToyFact {}
 
-  static final Config DEFAULTS =
+  public static final Config DEFAULTS =
       new Config(
           DurationRange.parse("150ms..300ms"),
           Duration.ofMillis(50),
@@ -103,7 +103,7 @@ final class ToyProtocol implements Protocol<ToyProtocol.Config> {
           new Distribution.Constant(Duration.ofMillis(1)),
           new Shape.Plain());
 
-  static final Protocols INSTALLED = Protocols.of(List.of(new ToyProtocol()));
+  public static final Protocols INSTALLED = Protocols.of(List.of(new ToyProtocol()));
 
   @Override
   public String name() {

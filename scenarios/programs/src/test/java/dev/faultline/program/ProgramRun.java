@@ -8,7 +8,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;

@@ -11,7 +11,7 @@ import dev.faultline.histories.HistoryReader;
 import dev.faultline.histories.RecordedHistory;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import dev.faultline.execution.SecondJvmCheck;
 import dev.faultline.execution.Verification;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

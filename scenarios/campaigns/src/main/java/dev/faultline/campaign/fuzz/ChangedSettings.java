@@ -6,7 +6,7 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SettingDifference;
-import dev.faultline.scenario.SettingDifferenceFinder;
+import dev.faultline.scenario.file.SettingDifferenceFinder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import dev.faultline.campaign.search.Search;
 import dev.faultline.campaign.search.Strategy;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import dev.faultline.simulation.Flaw;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.faultline.campaign.shrink;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.List;

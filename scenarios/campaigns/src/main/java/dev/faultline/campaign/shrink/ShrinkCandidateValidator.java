@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import dev.faultline.scenario.Found;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.faultline.campaign.shrink;
 
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.Hash;
 import java.util.List;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Arrivals;

@@ -10,7 +10,7 @@ import dev.faultline.scenario.FuzzSection.Kept;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import dev.faultline.scenario.form.ScenarioNodes;
 import dev.faultline.simulation.Interventions;
 import dev.faultline.simulation.Options;

@@ -9,7 +9,7 @@ import dev.faultline.campaign.Hang;
 import dev.faultline.campaign.Seeds;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

@@ -17,7 +17,7 @@ import dev.faultline.campaign.shrink.ShrinkLimits;
 import dev.faultline.check.Verdict;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunSettings.Bounds;
 import java.io.IOException;
 import java.nio.file.Path;

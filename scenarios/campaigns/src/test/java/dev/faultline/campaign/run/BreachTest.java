@@ -11,7 +11,7 @@ import dev.faultline.node.Node;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;

@@ -9,7 +9,7 @@ import dev.faultline.campaign.swarm.Swarm;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
 import java.util.ArrayList;
 import java.util.List;

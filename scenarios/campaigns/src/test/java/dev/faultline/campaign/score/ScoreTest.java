@@ -8,7 +8,7 @@ import dev.faultline.campaign.SeedCounts;
 import dev.faultline.campaign.search.Search;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Flaw;
 import java.util.Arrays;
 import java.util.List;

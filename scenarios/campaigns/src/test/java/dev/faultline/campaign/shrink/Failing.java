@@ -8,7 +8,7 @@ import dev.faultline.execution.Progress;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;

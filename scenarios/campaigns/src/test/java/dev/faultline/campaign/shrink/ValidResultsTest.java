@@ -3,7 +3,7 @@ package dev.faultline.campaign.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import java.util.Collections;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

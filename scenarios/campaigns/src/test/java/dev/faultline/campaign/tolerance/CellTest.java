@@ -11,7 +11,7 @@ import dev.faultline.metrics.AvailabilityThreshold;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;

@@ -6,7 +6,7 @@ import dev.faultline.campaign.run.SeedOutcome;
 import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

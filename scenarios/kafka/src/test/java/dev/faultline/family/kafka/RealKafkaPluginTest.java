@@ -13,7 +13,7 @@ import dev.faultline.output.support.RealSystemPlugin;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;

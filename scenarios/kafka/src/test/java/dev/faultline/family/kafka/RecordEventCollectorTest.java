@@ -6,7 +6,7 @@ import dev.faultline.family.kafka.guest.RecordEvent;
 import dev.faultline.family.kafka.guest.RecordEvent.Step;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.protocols.kafka.system.KafkaDeployment;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.trace.LogLine;
 import dev.faultline.values.NodeId;
 import java.util.List;

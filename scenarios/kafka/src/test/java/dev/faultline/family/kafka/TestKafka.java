@@ -2,7 +2,7 @@ package dev.faultline.family.kafka;
 
 import dev.faultline.protocols.kafka.system.KafkaProtocol;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.TimeColumnKind;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Arrivals;

@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 

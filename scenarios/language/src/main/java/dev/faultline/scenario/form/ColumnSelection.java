@@ -1,5 +1,11 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.AccessLogTable;
+import dev.faultline.scenario.datafile.DataFileRow;
+import dev.faultline.scenario.datafile.DataFileTable;
+import dev.faultline.scenario.datafile.DataFileTimeUnit;
+import dev.faultline.scenario.datafile.RowFilter;
+import dev.faultline.scenario.datafile.TimeColumnKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,5 +1,7 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.DataFileTimeUnit;
+import dev.faultline.scenario.datafile.NumberParser;
 import dev.faultline.scenario.tree.TextFileDecoder;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import java.io.IOException;
@@ -47,11 +49,11 @@ record DataFileOptions(Path folder, Value value) {
     return value.get("column");
   }
 
-  Optional<DataFileTimeUnit> unit() {
+  public Optional<DataFileTimeUnit> unit() {
     return value.get("unit").map(UNIT::read);
   }
 
-  Optional<NumberParser.Mark> decimal() {
+  public Optional<NumberParser.Mark> decimal() {
     return value.get("decimal").map(DECIMAL::read);
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.random.Distribution.Empirical;
+import dev.faultline.scenario.datafile.TimeColumnKind;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.Spelled;
 import java.util.Collections;
 import java.util.LinkedHashMap;

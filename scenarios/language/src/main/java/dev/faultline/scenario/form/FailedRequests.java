@@ -1,5 +1,7 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.DataFileRow;
+import dev.faultline.scenario.datafile.RowFilter;
 import java.util.List;
 import java.util.regex.Pattern;
 

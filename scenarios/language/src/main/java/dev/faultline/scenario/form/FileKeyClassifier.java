@@ -1,6 +1,7 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.SpellingSuggester;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.AcceptedConfigKeys;
 import dev.faultline.values.KeyResemblance;
 import dev.faultline.values.PropertyKeyCatalog;

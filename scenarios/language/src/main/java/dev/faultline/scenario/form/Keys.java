@@ -4,6 +4,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.SpellingSuggester;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Mapping;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;

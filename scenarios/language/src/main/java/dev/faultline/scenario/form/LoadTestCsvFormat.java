@@ -1,5 +1,7 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.DataFileTimeUnit;
+import dev.faultline.scenario.datafile.TimeColumnKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

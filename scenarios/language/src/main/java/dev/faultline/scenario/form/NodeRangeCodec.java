@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Entry;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.About;
 import java.util.ArrayList;
 import java.util.Collections;

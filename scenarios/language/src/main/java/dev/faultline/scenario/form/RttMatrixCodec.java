@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.network.Geography.RoundTrip;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,14 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.network.Geography.RoundTrip;
-import dev.faultline.scenario.form.NumberParser.Amount;
+import dev.faultline.scenario.datafile.DataFileRow;
+import dev.faultline.scenario.datafile.DataFileTable;
+import dev.faultline.scenario.datafile.DataFileText;
+import dev.faultline.scenario.datafile.DataFileTimeUnit;
+import dev.faultline.scenario.datafile.NumberParser;
+import dev.faultline.scenario.datafile.NumberParser.Amount;
 import dev.faultline.scenario.tree.SpellingSuggester;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;
 import java.io.UncheckedIOException;

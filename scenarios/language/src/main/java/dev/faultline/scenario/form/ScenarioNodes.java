@@ -5,6 +5,7 @@ import dev.faultline.network.Domains;
 import dev.faultline.network.Placement;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.Collection;

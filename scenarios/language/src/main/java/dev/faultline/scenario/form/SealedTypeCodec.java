@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Scalar;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.About;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package dev.faultline.scenario.form;
 import dev.faultline.fault.Target;
 import dev.faultline.scenario.tree.Tree;
 import dev.faultline.scenario.tree.Tree.Kind;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;

@@ -1,5 +1,7 @@
 package dev.faultline.scenario.form;
 
+import dev.faultline.scenario.datafile.DataFileTable;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;

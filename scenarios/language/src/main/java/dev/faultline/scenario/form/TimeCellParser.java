@@ -1,6 +1,10 @@
 package dev.faultline.scenario.form;
 
-import dev.faultline.scenario.form.NumberParser.Amount;
+import dev.faultline.scenario.datafile.DataFileTimeUnit;
+import dev.faultline.scenario.datafile.NumberParser;
+import dev.faultline.scenario.datafile.NumberParser.Amount;
+import dev.faultline.scenario.datafile.TimeColumnKind;
+import dev.faultline.scenario.datafile.TimestampParser;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

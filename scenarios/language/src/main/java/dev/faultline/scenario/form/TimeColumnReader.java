@@ -1,6 +1,13 @@
 package dev.faultline.scenario.form;
 
 import dev.faultline.random.Distribution;
+import dev.faultline.scenario.datafile.AggregateRowDetector;
+import dev.faultline.scenario.datafile.DataFileRow;
+import dev.faultline.scenario.datafile.DataFileTable;
+import dev.faultline.scenario.datafile.DataFileText;
+import dev.faultline.scenario.datafile.NumberParser;
+import dev.faultline.scenario.datafile.TimeColumnKind;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;

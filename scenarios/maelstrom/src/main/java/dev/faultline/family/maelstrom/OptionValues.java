@@ -1,8 +1,8 @@
 package dev.faultline.family.maelstrom;
 
 import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
-import dev.faultline.scenario.form.WordListFormatter;
 import dev.faultline.scenario.tree.SpellingSuggester;
+import dev.faultline.scenario.tree.WordListFormatter;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;

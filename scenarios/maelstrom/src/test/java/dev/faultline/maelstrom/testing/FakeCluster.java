@@ -3,7 +3,7 @@ package dev.faultline.maelstrom.testing;
 import dev.faultline.maelstrom.system.MaelstromProtocol;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.faultline.output.fuzz;
 import dev.faultline.output.record.FilePaths;
 import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import dev.faultline.output.record.OutputFiles;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.faultline.output.record;
 
-import dev.faultline.reports.ParallelTasks;
+import dev.faultline.reports.plot.ParallelTasks;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.faultline.output.record;
 
 import dev.faultline.output.record.AtomicDirectoryWriter.Contents;
-import dev.faultline.reports.ReportException;
+import dev.faultline.reports.plot.ReportException;
 import dev.faultline.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -15,7 +15,7 @@ import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.values.Lazy;

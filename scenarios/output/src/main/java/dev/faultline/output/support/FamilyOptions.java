@@ -1,9 +1,9 @@
 package dev.faultline.output.support;
 
 import dev.faultline.diagnostic.Diagnostic;
-import dev.faultline.scenario.ScenarioLoader;
 import dev.faultline.scenario.ScenarioOptionsPlugin;
 import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.PluginLoader;
 import java.io.IOException;
 import java.util.ArrayList;

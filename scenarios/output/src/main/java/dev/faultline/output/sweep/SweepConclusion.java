@@ -5,7 +5,7 @@ import dev.faultline.comparison.RankedFigure;
 import dev.faultline.output.terminal.GateLimit;
 import dev.faultline.reports.ChartThresholds;
 import dev.faultline.scenario.Expectation;
-import dev.faultline.scenario.form.WordListFormatter;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.sweep.Axis;
 import dev.faultline.sweep.CheckStatus;
 import dev.faultline.sweep.Grid;

@@ -5,7 +5,7 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.reports.MetricSpreadOverSeeds;
-import dev.faultline.reports.SweepMetricValues;
+import dev.faultline.reports.sweep.SweepMetricValues;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.PointResult;
 import dev.faultline.sweep.RunSummary;

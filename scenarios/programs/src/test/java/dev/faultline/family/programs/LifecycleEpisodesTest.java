@@ -13,7 +13,7 @@ import dev.faultline.program.ClientAdapter;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.faultline.family.programs.ReachedCode.Site;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.trace.CallSite;
 import dev.faultline.trace.CallSite.Call;
 import java.time.Duration;

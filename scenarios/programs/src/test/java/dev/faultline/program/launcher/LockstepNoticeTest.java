@@ -10,7 +10,7 @@ import dev.faultline.program.wire.WireEncoder;
 import dev.faultline.program.wire.WorkerRequest;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;

@@ -11,7 +11,7 @@ import dev.faultline.program.FinalCheck;
 import dev.faultline.program.HistoryEntry;
 import dev.faultline.program.ProgramRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.Share;
 import java.io.IOException;

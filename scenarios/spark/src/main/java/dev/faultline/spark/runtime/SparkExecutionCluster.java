@@ -10,7 +10,7 @@ import dev.faultline.output.sweep.CodeDigest;
 import dev.faultline.output.sweep.SweepFolder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.spark.shared.RemoteTaskRunner;
 import dev.faultline.spark.shared.ZipArchives;
 import dev.faultline.sweep.Sweep;

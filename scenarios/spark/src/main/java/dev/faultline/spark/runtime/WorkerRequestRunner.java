@@ -12,7 +12,7 @@ import dev.faultline.output.sweep.SweepJournalEntry;
 import dev.faultline.outside.InstrumentingClassLoader;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.sweep.Grid;
 import dev.faultline.sweep.Point;

@@ -3,7 +3,7 @@ package dev.faultline.protocols.balancer.scenarios;
 import dev.faultline.history.OperationSummary;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.testkit.scenario.Scenarios;

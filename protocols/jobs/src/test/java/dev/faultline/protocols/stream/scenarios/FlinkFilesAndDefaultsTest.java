@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.protocols.stream.config.StreamConfig;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.protocols.kafka.fixtures.Fixtures;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioValidator;
+import dev.faultline.scenario.file.ScenarioValidator;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.nio.file.Path;

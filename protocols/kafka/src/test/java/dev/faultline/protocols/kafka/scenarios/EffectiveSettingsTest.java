@@ -14,7 +14,7 @@ import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.protocols.kafka.config.ResolvedConsumerGroup;
 import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioSchema;
+import dev.faultline.scenario.file.ScenarioSchema;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.testkit.scenario.Scenarios;

@@ -7,7 +7,7 @@ import dev.faultline.protocols.kafka.config.Acks;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -3,7 +3,7 @@ package dev.faultline.protocols.kafka.scenarios;
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.protocols.kafka.config.ResolvedClusterConfig;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package dev.faultline.protocols.kafka.scenarios;
 
 import dev.faultline.protocols.kafka.config.KafkaConfig;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -13,7 +13,7 @@ import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.ExploreSection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

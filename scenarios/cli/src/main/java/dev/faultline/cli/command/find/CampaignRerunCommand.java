@@ -6,7 +6,7 @@ import dev.faultline.output.support.ClassPathOption;
 import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;

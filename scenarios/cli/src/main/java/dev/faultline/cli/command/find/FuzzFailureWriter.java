@@ -27,7 +27,7 @@ import dev.faultline.output.terminal.Rows;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;
 import java.io.IOException;

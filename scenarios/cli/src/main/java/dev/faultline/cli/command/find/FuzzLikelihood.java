@@ -15,7 +15,7 @@ import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.reports.page.Likelihood;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

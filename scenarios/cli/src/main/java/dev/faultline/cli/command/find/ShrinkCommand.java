@@ -29,7 +29,7 @@ import dev.faultline.output.terminal.ShrinkSummary;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

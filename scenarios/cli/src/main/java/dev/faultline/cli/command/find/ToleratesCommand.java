@@ -23,7 +23,7 @@ import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Expectation;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -29,7 +29,7 @@ import dev.faultline.output.terminal.NextSteps;
 import dev.faultline.reports.page.PackedRun;
 import dev.faultline.reports.page.ReportPage;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.values.NodeNames;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

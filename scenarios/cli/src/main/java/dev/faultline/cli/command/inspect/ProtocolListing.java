@@ -2,7 +2,7 @@ package dev.faultline.cli.command.inspect;
 
 import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.output.terminal.Rows;
-import dev.faultline.scenario.Glossary;
+import dev.faultline.scenario.file.Glossary;
 import dev.faultline.simulation.Protocol;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import dev.faultline.output.support.ExitCode;
 import dev.faultline.output.support.ScenarioOptions;
 import dev.faultline.output.support.SelectedScenario;
 import dev.faultline.scenario.CheckSelection;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.scenario.tree.SecretKeyDetector;
 import java.io.IOException;
 import java.nio.file.Files;

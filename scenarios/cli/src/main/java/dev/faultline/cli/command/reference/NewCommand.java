@@ -10,7 +10,7 @@ import dev.faultline.output.support.ShellCommand;
 import dev.faultline.output.terminal.Rows;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Protocol;
 import java.io.File;
 import java.io.IOException;

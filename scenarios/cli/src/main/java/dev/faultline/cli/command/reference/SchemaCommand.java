@@ -3,7 +3,7 @@ package dev.faultline.cli.command.reference;
 import dev.faultline.output.support.ClassPathOption;
 import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.output.support.ExitCode;
-import dev.faultline.scenario.ScenarioSchema;
+import dev.faultline.scenario.file.ScenarioSchema;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -11,7 +11,7 @@ import dev.faultline.output.terminal.DelayedProgressBar;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Retention;
 import java.time.Duration;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.faultline.output.support.ShutdownHandler;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

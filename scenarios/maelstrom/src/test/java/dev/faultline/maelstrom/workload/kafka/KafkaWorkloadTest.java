@@ -17,7 +17,7 @@ import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Assign;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Crash;
 import dev.faultline.maelstrom.workload.kafka.KafkaOperation.Send;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import dev.faultline.maelstrom.workload.set.SetOperation.Broadcast;
 import dev.faultline.maelstrom.workload.set.SetOperation.Insertion;
 import dev.faultline.maelstrom.workload.set.SetOperation.Read;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.workload.PlannedOperation;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.ThresholdCodecs;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
-import dev.faultline.scenario.form.WordListFormatter;
+import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.OrchestrationSpec;
 import java.util.List;

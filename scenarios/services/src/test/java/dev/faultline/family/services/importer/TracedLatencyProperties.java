@@ -9,7 +9,7 @@ import dev.faultline.family.services.importer.ScenarioImporter.Imported;
 import dev.faultline.history.Outcome;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.scenario.ScenarioLoader;
+import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.Simulation;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.scenario.Scenario;
-import dev.faultline.scenario.ScenarioWriter;
+import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.util.Optional;
