@@ -29,12 +29,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A build that names only some of the released artifacts has the family's part of each of them. The
- * class path of each case is computed from the poms, as Maven would.
+ * A family's module in {@code scenarios} brings everything that its plugins need. The class path of
+ * each case is computed from the poms, as Maven would.
  */
 @Tag("system")
 class ReleasedArtifactsTest {
@@ -66,22 +64,21 @@ class ReleasedArtifactsTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"protocols", "protocols-services"})
-  void campaignsFuzzAndShrinkServicesByTheirOwnRules(String protocols) throws Exception {
-    assertThat(run(UserCode.FuzzesServices.class, "scenarios-campaigns", protocols))
+  @Test
+  void campaignsFuzzAndShrinkServicesByTheirOwnRules() throws Exception {
+    assertThat(run(UserCode.FuzzesServices.class, "scenarios-services"))
         .isEqualTo("3 seeds; keeps system, network, disk, clocks, workload; own shrinking: true");
   }
 
   @Test
   void theLanguageHasTheGatesOnPaging() throws Exception {
-    assertThat(run(UserCode.EvaluatesPagingGates.class, "scenarios-language", "protocols-services"))
+    assertThat(run(UserCode.EvaluatesPagingGates.class, "scenarios-services"))
         .contains("falsePages");
   }
 
   @Test
   void reportsExplainServicesAndHaveTheirMap() throws Exception {
-    assertThat(run(UserCode.ReportsOnServices.class, "reports", "protocols-services").lines())
+    assertThat(run(UserCode.ReportsOnServices.class, "scenarios-services").lines())
         .satisfiesExactly(
             headline -> assertThat(headline).contains("rollout of api"),
             page -> assertThat(page).contains("\"callGraph\":{"));
@@ -89,15 +86,15 @@ class ReleasedArtifactsTest {
 
   @Test
   void theLanguageValidatesAProgramsFiles() {
-    assertThatThrownBy(() -> run(UserCode.LoadsAProgram.class, "scenarios-language", "programs"))
+    assertThatThrownBy(() -> run(UserCode.LoadsAProgram.class, "scenarios-programs"))
         .hasMessageContaining("there is no class 'Absent'");
   }
 
   @Test
   void reportsAndCampaignsHaveThePluginsOfPrograms() throws Exception {
-    assertThat(run(UserCode.ListsExplainers.class, "reports", "programs"))
+    assertThat(run(UserCode.ListsExplainers.class, "scenarios-programs"))
         .contains(ProgramRunExplainer.class.getName());
-    assertThat(run(UserCode.ListsCampaignPlugins.class, "scenarios-campaigns", "programs"))
+    assertThat(run(UserCode.ListsCampaignPlugins.class, "scenarios-programs"))
         .contains(ProgramCampaignPlugin.class.getName(), ProgramShrinkRestrictions.class.getName());
   }
 

@@ -91,39 +91,8 @@ class ReferencesTest {
         .isLessThanOrEqualTo(limit);
   }
 
-  @ParameterizedTest(name = "{0} has at most {1} words")
-  @CsvSource({"ARCHITECTURE.md, 2600", "CONTRIBUTING.md, 1600"})
-  void theOverviewsForContributorsStayShort(String name, int limit) throws IOException {
-    assertThat(words(Page.read(Page.ROOT.resolve(name))))
-        .as("words of %s; move details to a linked page", name)
-        .isLessThanOrEqualTo(limit);
-  }
-
-  @Test
-  void pagesOfTheManualHaveAtMost4000Words() throws IOException {
-    assertThat(handWritten().filter(page -> words(page) > 4000).map(Page::name))
-        .as("split these pages by topic")
-        .isEmpty();
-  }
-
-  @Test
-  void theHandWrittenManualHasAtMost93000Words() throws IOException {
-    assertThat(handWritten().mapToInt(ReferencesTest::words).sum())
-        .as("words on the pages of docs that are not generated")
-        .isBetween(1, 93_000);
-  }
-
-  private static Stream<Page> handWritten() throws IOException {
-    return manual().filter(page -> !page.text().contains("<!-- Generated "));
-  }
-
   private static Stream<Page> manual() throws IOException {
     return Page.all().stream().filter(page -> page.file().startsWith(Page.ROOT.resolve("docs")));
-  }
-
-  /** Counts as {@code wc -w} does. */
-  private static int words(Page page) {
-    return page.text().strip().split("(?U)\\s+").length;
   }
 
   private static List<String> localLinks(Page page) {

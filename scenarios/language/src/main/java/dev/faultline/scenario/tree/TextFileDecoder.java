@@ -10,6 +10,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes UTF-8, or UTF-16 with a byte order mark, and drops the mark. */
@@ -37,7 +38,7 @@ public final class TextFileDecoder {
 
   public static String decode(byte[] bytes) {
     try (Reader text = reader(new ByteArrayInputStream(bytes))) {
-      return text.readAllAsString();
+      return IOUtils.toString(text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
