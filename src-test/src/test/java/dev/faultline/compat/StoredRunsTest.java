@@ -128,6 +128,35 @@ class StoredRunsTest {
     }
   }
 
+  @Test
+  void anOlderFailureDoesNotPassBecauseItsTimingChanged() {
+    String failure = Release.COMPAT.resolve("587f5d9e/failures/primary-backup.yaml").toString();
+
+    Done ownSeed = InProcess.run("run", failure, "--no-files", "--set", "semantics=8");
+    Done older = InProcess.run("run", failure, "--no-files");
+
+    assertThat(ownSeed.exit()).as(ownSeed.output()).isZero();
+    assertThat(older.exit()).as(older.output()).isEqualTo(1);
+    assertThat(older.output()).contains("primary-backup/loss-within-lag");
+  }
+
+  @Test
+  void anOlderRecordingWithAnotherVerdictIsUndecided() throws IOException {
+    String recording =
+        Files.readString(Release.COMPAT.resolve("587f5d9e/recordings/raft/scenario.yaml"));
+    // Another fingerprint stands for a run that a correction has changed.
+    Files.writeString(
+        folder.resolve("scenario.yaml"), recording.replace("d2064ed224f4fd69", "a2064ed224f4fd69"));
+    Files.writeString(folder.resolve("result.json"), "{ \"verdict\": \"violation\" }");
+
+    Done done = InProcess.run("replay", folder.toString());
+
+    assertThat(done.output())
+        .containsIgnoringWhitespaces("another verdict: pass, recorded as violation")
+        .doesNotContainIgnoringCase("nondeterminis");
+    assertThat(done.exit()).isEqualTo(2);
+  }
+
   @ParameterizedTest(name = "{0} {1}")
   @MethodSource("regressions")
   void aCampaignRerunsTheRegressionCorpusOfARelease(Release release, Path entry)

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,10 +88,6 @@ class ReferencesTest {
     assertThat(lines)
         .as("lines of %s; move details to a linked page", name)
         .isLessThanOrEqualTo(limit);
-  }
-
-  private static Stream<Page> manual() throws IOException {
-    return Page.all().stream().filter(page -> page.file().startsWith(Page.ROOT.resolve("docs")));
   }
 
   private static List<String> localLinks(Page page) {

@@ -132,8 +132,8 @@ final class FaultArbitraries {
             new Kind(
                 "noise",
                 new Effect.Noise(
-                    LinkEnd.ANY,
-                    LinkEnd.ANY,
+                    LinkEnd.any(),
+                    LinkEnd.any(),
                     Optional.empty(),
                     Optional.of(loss),
                     duplicate,
@@ -153,7 +153,7 @@ final class FaultArbitraries {
             new Kind(
                 "message",
                 new Effect.MessageFault(
-                    fate, LinkEnd.of(from), LinkEnd.ANY, Optional.empty(), count)));
+                    fate, LinkEnd.of(from), LinkEnd.any(), Optional.empty(), count)));
   }
 
   private Arbitrary<Cut> cuts() {

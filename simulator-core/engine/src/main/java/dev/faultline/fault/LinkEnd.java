@@ -6,8 +6,11 @@ import java.util.Optional;
 
 /** The senders or the receivers of a fault on links. */
 public sealed interface LinkEnd {
-  /** Every node, clients included. */
-  LinkEnd ANY = new Listed(List.of());
+
+  /** Returns every node, clients included. */
+  static LinkEnd any() {
+    return new Listed(List.of());
+  }
 
   /** The given nodes; an empty list stands for every node. */
   record Listed(List<NodeId> nodes) implements LinkEnd {
@@ -28,7 +31,7 @@ public sealed interface LinkEnd {
   }
 
   default boolean isAny() {
-    return equals(ANY);
+    return equals(any());
   }
 
   /** Returns the target, unless the nodes are listed. */
@@ -36,7 +39,7 @@ public sealed interface LinkEnd {
     return this instanceof Selected(Target target) ? Optional.of(target) : Optional.empty();
   }
 
-  /** Returns the listed nodes; none for a target, and none for {@link #ANY}. */
+  /** Returns the listed nodes; none for a target, and none for {@link #any}. */
   default List<NodeId> listed() {
     return this instanceof Listed(List<NodeId> nodes) ? nodes : List.of();
   }

@@ -206,7 +206,7 @@ class EffectTest {
             () -> new Effect.RollingRestart(kill, second, second, 0),
             () ->
                 new Effect.MessageFault(
-                    new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.empty(), 0),
+                    new Effect.Fate.Drop(), LinkEnd.any(), LinkEnd.any(), Optional.empty(), 0),
             () -> new SlowSyncs(SECOND, zero),
             () -> new SlowSyncs(SECOND, days),
             () -> new PartitionNemesis(zero),

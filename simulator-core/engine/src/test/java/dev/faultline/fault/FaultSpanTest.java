@@ -48,9 +48,9 @@ class FaultSpanTest {
     assertThat(suspicions(span("f", "partition", "", "").affected())).isEqualTo(ofAndByFirst);
     assertThat(suspicions(Affected.by(new Effect.Partition(new Cut.Isolate(target)), N1)))
         .isEqualTo(ofAndByFirst);
-    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.of(N1), LinkEnd.ANY), List.of())))
+    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.of(N1), LinkEnd.any()), List.of())))
         .isEqualTo(ofAndByFirst);
-    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.ANY, LinkEnd.of(N1)), List.of())))
+    assertThat(suspicions(Affected.by(new Effect.Clog(LinkEnd.any(), LinkEnd.of(N1)), List.of())))
         .isEqualTo(ofAndByFirst);
     assertThat(suspicions(Affected.by(new ConnectionReset(N1, N2, Optional.empty()), List.of())))
         .isEqualTo(ofBoth);

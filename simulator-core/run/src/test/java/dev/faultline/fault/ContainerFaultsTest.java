@@ -154,9 +154,9 @@ class ContainerFaultsTest {
   @Test
   void aLinkFaultOnAHostCoversItsPodsButNotTheLinksBetweenThem() {
     assertThat(cutPods(partition(new Cut.Isolate(named("n1"))))).isEqualTo("api-1/db-2 db-1/db-2");
-    assertThat(cutPods(new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.ANY)))
+    assertThat(cutPods(new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.any())))
         .isEqualTo("api-1/db-2 api-1/c1 db-1/db-2 db-1/c1");
-    assertThat(cutPods(new Effect.Clog(LinkEnd.ANY, LinkEnd.ANY))).contains("api-1/db-1");
+    assertThat(cutPods(new Effect.Clog(LinkEnd.any(), LinkEnd.any()))).contains("api-1/db-1");
     assertThat(cutPods(oneWay("api", "n1"))).isEqualTo("api-1/db-1");
     assertThat(cutPods(oneWay("n1", "db"))).isEqualTo("api-1/db-1 api-1/db-2 db-1/db-2");
   }

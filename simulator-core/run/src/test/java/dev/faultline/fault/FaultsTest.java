@@ -335,7 +335,7 @@ class FaultsTest {
     List<Effect> effects =
         List.of(
             crash("n9"),
-            new Effect.Clog(LinkEnd.of(ids("n9")), LinkEnd.ANY),
+            new Effect.Clog(LinkEnd.of(ids("n9")), LinkEnd.any()),
             oneWay("n1", "n9"),
             new Effect.Partition(new Cut.Groups(List.of(ids("n1"), ids("n9")))),
             new Effect.Partition(

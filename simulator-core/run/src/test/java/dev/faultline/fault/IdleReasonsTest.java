@@ -64,8 +64,8 @@ class IdleReasonsTest {
 
   private static Effect noise(double loss, double duplicate) {
     return new Effect.Noise(
-        LinkEnd.ANY,
-        LinkEnd.ANY,
+        LinkEnd.any(),
+        LinkEnd.any(),
         Optional.empty(),
         Optional.of(new Share(loss)),
         Optional.of(new Share(duplicate)),

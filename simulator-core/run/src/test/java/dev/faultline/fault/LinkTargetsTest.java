@@ -64,8 +64,8 @@ class LinkTargetsTest {
     assertThat(faultsOn(new LinkEnd.Selected(new Target.All()), new LinkEnd.Selected(LEADER)))
         .extracting(effect -> resolved(1, effect).orElseThrow())
         .isEqualTo(faultsOn(LinkEnd.of(ids("n1", "n3")), LinkEnd.of(ids("n2"))));
-    assertThat(resolved(1, new Effect.Clog(new LinkEnd.Selected(LEADER), LinkEnd.ANY)))
-        .contains(new Effect.Clog(LinkEnd.of(ids("n2")), LinkEnd.ANY));
+    assertThat(resolved(1, new Effect.Clog(new LinkEnd.Selected(LEADER), LinkEnd.any())))
+        .contains(new Effect.Clog(LinkEnd.of(ids("n2")), LinkEnd.any()));
   }
 
   @Test

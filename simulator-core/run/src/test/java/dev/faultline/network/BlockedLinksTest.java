@@ -120,7 +120,7 @@ class BlockedLinksTest {
   void keptLinksStayBlockedAfterTheirFaultsAndTheOthersAreReleased() {
     Testbed bed = new Testbed(datagrams(false));
     bed.plan(
-        fault("clog", 0, 100, new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.ANY)),
+        fault("clog", 0, 100, new Effect.Clog(LinkEnd.of(ids("n1")), LinkEnd.any())),
         fault(
             "cut",
             0,

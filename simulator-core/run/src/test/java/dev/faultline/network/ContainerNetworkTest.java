@@ -72,7 +72,7 @@ class ContainerNetworkTest {
     Testbed fifo =
         pods(datagrams(true))
             .plan(
-                fault("clog", 0, 100, new Effect.Clog(LinkEnd.ANY, LinkEnd.of(ids("n3")))),
+                fault("clog", 0, 100, new Effect.Clog(LinkEnd.any(), LinkEnd.of(ids("n3")))),
                 kill(50, "db-1"));
     fifo.at(0).send("db-1", "n3", "a").send("api-1", "n3", "b");
 

@@ -120,8 +120,8 @@ class MessageDeliveryTest {
             0,
             new Effect.MessageFault(
                 new Effect.Fate.Delay(Duration.ofMillis(50)),
-                LinkEnd.ANY,
-                LinkEnd.ANY,
+                LinkEnd.any(),
+                LinkEnd.any(),
                 Optional.of("write"),
                 9)));
     bed.at(5).send("n1", "n2", new Json("read")).send("n1", "n3", new Json("write"));

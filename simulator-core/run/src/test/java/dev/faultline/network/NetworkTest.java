@@ -231,7 +231,7 @@ class NetworkTest {
             0,
             30,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.of("Even"), 99)));
+                new Effect.Fate.Drop(), LinkEnd.any(), LinkEnd.any(), Optional.of("Even"), 99)));
     for (long time : new long[] {5, 40}) {
       run(time);
       stage.context("n1").send(N2, new Stage.Even(time * 2));

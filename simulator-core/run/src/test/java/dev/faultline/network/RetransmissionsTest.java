@@ -88,8 +88,8 @@ class RetransmissionsTest {
     Optional<Share> none = Optional.empty();
     Effect corrupt =
         new Effect.Noise(
-            LinkEnd.ANY,
-            LinkEnd.ANY,
+            LinkEnd.any(),
+            LinkEnd.any(),
             Optional.empty(),
             none,
             none,

@@ -66,7 +66,7 @@ class TcpTest {
             "d",
             5,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), LinkEnd.ANY, LinkEnd.ANY, Optional.empty(), 1)));
+                new Effect.Fate.Drop(), LinkEnd.any(), LinkEnd.any(), Optional.empty(), 1)));
     sayAt(10, "n1", "n2", "a");
     sayAt(20, "n1", "n2", "b");
     sayAt(20, "n2", "n1", "c");

@@ -406,7 +406,7 @@ class MachineTest {
   void toOneself() {
     play(
         fault("isolate", 0, 20, new Effect.Partition(new Cut.Isolate(named("n1")))),
-        fault("clog", 0, 20, new Effect.Clog(LinkEnd.ANY, LinkEnd.ANY)),
+        fault("clog", 0, 20, new Effect.Clog(LinkEnd.any(), LinkEnd.any())),
         fault("loss", 0, 20, loss(1)));
     run(5);
     stage.say("n1", "n1", "me");

@@ -159,7 +159,11 @@ class NoFeedbackProperties {
             "drop",
             20,
             new Effect.MessageFault(
-                new Effect.Fate.Drop(), LinkEnd.of(ids("n2")), LinkEnd.ANY, Optional.empty(), 10)));
+                new Effect.Fate.Drop(),
+                LinkEnd.of(ids("n2")),
+                LinkEnd.any(),
+                Optional.empty(),
+                10)));
   }
 
   @Property(tries = 40)

@@ -229,7 +229,7 @@ record TargetedEffectGenerator(
     return Optional.of(
         new Effect.MessageFault(
             fate,
-            LinkEnd.ANY,
+            LinkEnd.any(),
             LinkEnd.of(isToOne ? List.of(server) : List.of()),
             Optional.of(type),
             count));

@@ -41,7 +41,8 @@ class NodeRenamerTest {
   @Test
   void allMessagesOfANodeDoNotBecomeAllMessages() {
     Effect drop =
-        new Effect.MessageFault(new Fate.Drop(), LinkEnd.of(N1), LinkEnd.ANY, Optional.empty(), 1);
+        new Effect.MessageFault(
+            new Fate.Drop(), LinkEnd.of(N1), LinkEnd.any(), Optional.empty(), 1);
 
     assertThat(NodeRenamer.without(drop, N1)).isEmpty();
   }

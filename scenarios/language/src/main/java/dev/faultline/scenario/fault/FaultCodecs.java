@@ -55,7 +55,7 @@ record FaultCodecs(
 
   /** Like {@link #between}, but an omitted side means all nodes. */
   <K extends Record> RecordCodec<K> anyBetween(Class<K> keys) {
-    return between(keys).orElse("from", LinkEnd.ANY).orElse("to", LinkEnd.ANY);
+    return between(keys).orElse("from", LinkEnd.any()).orElse("to", LinkEnd.any());
   }
 
   /** Returns the codec for a record that selects individual messages. */

@@ -64,7 +64,7 @@ final class DatagramFaultGenerator {
             ? List.of(random.at("server").pick(scene.servers()))
             : List.of();
     return new Effect.Noise(
-        LinkEnd.ANY,
+        LinkEnd.any(),
         LinkEnd.of(receivers),
         Optional.<Distribution>of(
                 new Distribution.Uniform(new DurationRange(Duration.ZERO, jitter)))
