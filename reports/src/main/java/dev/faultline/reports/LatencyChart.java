@@ -76,7 +76,7 @@ final class LatencyChart {
     /** The run ended or the client crashed while the operation was open. */
     CUT_OFF;
 
-    public static PlottedOutcome of(OperationClass type) {
+    static PlottedOutcome of(OperationClass type) {
       return switch (type) {
         case SUCCEEDED -> OK;
         case REFUSED -> REFUSED;
@@ -91,7 +91,7 @@ final class LatencyChart {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    public MarkerStyle style() {
+    MarkerStyle style() {
       return switch (this) {
         case OK -> new MarkerStyle(MarkerShape.DOT, ChartStyle.SKY_BLUE);
         case REFUSED -> new MarkerStyle(MarkerShape.DASH, ChartStyle.GREEN);
@@ -114,7 +114,7 @@ final class LatencyChart {
   /** A latency quantile, such as p99, that is plotted as one value per time window. */
   private record Quantile(String label, ToLongFunction<Latency> value, SeriesStyle style) {
     /** Returns the value in nanoseconds, but at least the axis minimum. */
-    public double of(Latency latency) {
+    double of(Latency latency) {
       return (double) Math.max(LatencyScale.MIN_NANOS, value.applyAsLong(latency));
     }
 

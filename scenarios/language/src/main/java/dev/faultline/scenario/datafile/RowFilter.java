@@ -22,7 +22,7 @@ public final class RowFilter {
    */
   private record Condition(
       int column, String name, List<String> wanted, Set<String> seen, Set<String> matched) {
-    public boolean accepts(DataFileRow row) {
+    boolean accepts(DataFileRow row) {
       String cell = row.cell(column);
       boolean accepted = false;
       for (String pattern : wanted) {
