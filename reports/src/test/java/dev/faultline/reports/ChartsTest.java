@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.history.Outcome;
 import dev.faultline.reports.plot.ChartFiles;
 import dev.faultline.reports.plot.ParallelTasks;
@@ -74,7 +75,11 @@ class ChartsTest {
   static Stream<RunResult> runs() {
     SampleRun faults = new SampleRun(60 * SECONDS, 60 * SECONDS);
     for (int i = 0; i < 5_000; i++) {
-      faults.fault("kind" + i % 9, "n1", i * 12 * MILLIS, i * 12 * MILLIS + i % 100 * MILLIS);
+      faults.fault(
+          FaultKind.values()[i % 9].name(),
+          "n1",
+          i * 12 * MILLIS,
+          i * 12 * MILLIS + i % 100 * MILLIS);
     }
     SampleRun violations = new SampleRun(60 * SECONDS, 60 * SECONDS).load(50);
     for (int i = 0; i < 1_000; i++) {

@@ -106,13 +106,30 @@ class FaultSpanTest {
   void aRepeatedCommandHasFailedOnlyIfItNeverCompleted() {
     List<FaultSpan> spans =
         List.of(
-            span("a.1", "add", "add n4: given up", ""),
+            command("a.1", new FailedAdminCommand("add n4", "given up", Optional.empty())),
             span("a.2", "add", "add n4", ""),
-            span("b.1", "add", "add n5: refused: no room", ""),
-            span("b.2", "add", "add n5: given up", ""),
+            command("b.1", new FailedAdminCommand("add n5", "refused", Optional.of("no room"))),
+            command("b.2", new FailedAdminCommand("add n5", "given up", Optional.empty())),
             span("b.3", "add", "add skipped", "no spare"));
 
     assertThat(FailedAdminCommand.among(spans))
         .containsExactly(new FailedAdminCommand("add n5", "refused", Optional.of("no room")));
+  }
+
+  private static FaultSpan command(String id, FailedAdminCommand failed) {
+    return new FaultSpan(
+        id,
+        FaultKind.ADD,
+        failed.command(),
+        N1,
+        5,
+        9,
+        "",
+        9,
+        new Affected(N1, false),
+        FaultLabelDetails.NONE,
+        9,
+        false,
+        Optional.of(failed));
   }
 }

@@ -294,7 +294,7 @@ class DeterminismTest {
                 .toList());
     assertThat(replayed)
         .usingRecursiveComparison()
-        .ignoringFields("idleFaults")
+        .ignoringFields("idleCandidates")
         // Each histogram has a serial number, which says nothing about the run.
         .withEqualsForType(Latencies::equals, Latencies.class)
         .isEqualTo(original);

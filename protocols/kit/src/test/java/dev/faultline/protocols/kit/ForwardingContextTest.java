@@ -37,7 +37,7 @@ class ForwardingContextTest {
   @Test
   void forwardsEveryMethodThatTakesNoMessage() throws ReflectiveOperationException {
     for (Method method : Context.class.getMethods()) {
-      if (!List.of("send", "embed").contains(method.getName())) {
+      if (!List.of("send", "embed", "semantics").contains(method.getName())) {
         forwarded.clear();
         method.invoke(context, new Object[method.getParameterCount()]);
         assertThat(forwarded).containsExactly(method);

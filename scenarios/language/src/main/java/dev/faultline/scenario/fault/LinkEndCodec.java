@@ -57,4 +57,9 @@ record LinkEndCodec(Codecs codecs, TargetCodec target) implements Codec<LinkEnd>
   public ObjectNode schema(Schemas schemas) {
     return target.schema(schemas);
   }
+
+  @Override
+  public boolean isEmpty(LinkEnd value) {
+    return value.isAny();
+  }
 }

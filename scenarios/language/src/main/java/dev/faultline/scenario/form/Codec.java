@@ -2,6 +2,7 @@ package dev.faultline.scenario.form;
 
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Tree;
+import java.util.List;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -17,6 +18,13 @@ public interface Codec<T> {
   T read(Value value);
 
   Tree write(T value);
+
+  /**
+   * Returns whether a value stands for an empty list, which a record omits if it is the default.
+   */
+  default boolean isEmpty(T value) {
+    return List.of().equals(value);
+  }
 
   /** Describes the values in JSON Schema, draft-07. */
   ObjectNode schema(Schemas schemas);

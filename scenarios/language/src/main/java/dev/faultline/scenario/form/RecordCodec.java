@@ -300,7 +300,7 @@ public final class RecordCodec<R extends Record> implements Codec<R> {
       Object value = get(component, record);
       Object given = isSection(component) ? value : unwrap(value);
       if (given != null
-          && !(List.of().equals(value) && List.of().equals(defaultValue(component)))) {
+          && !(codec(component).isEmpty(given) && given.equals(defaultValue(component)))) {
         entries.add(Tree.entry(component.key(), codec(component).write(given)));
       }
     }

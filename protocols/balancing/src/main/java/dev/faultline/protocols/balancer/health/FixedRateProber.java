@@ -47,7 +47,6 @@ final class FixedRateProber implements HealthProber {
     probe();
     isFirstRound = true;
     interval.restart(TimerPhase.firstDelay(context, settings.interval()));
-    return;
   }
 
   @Override
