@@ -34,7 +34,9 @@ public final class SecondJvmCheck implements AutoCloseable {
     this.runs = runs;
   }
 
-  /** Like {@link #start(List, List)}, for files that refer to secrets. */
+  /**
+   * Starts a second JVM that runs the files in reverse order, with the secrets that they refer to.
+   */
   public static SecondJvmCheck start(
       List<String> program, List<String> files, SecretVariables secrets) throws IOException {
     List<String> arguments = new ArrayList<>(program);

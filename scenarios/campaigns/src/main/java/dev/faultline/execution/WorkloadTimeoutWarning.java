@@ -87,7 +87,7 @@ final class WorkloadTimeoutWarning {
             observation
                 + (longer.isEmpty()
                     ? ""
-                    : ", which does not exceed the system's own " + names(longer, system))
+                    : ", which does not exceed the system's own " + names(longer))
                 + advice.map(sentence -> ". " + sentence).orElse("")));
   }
 
@@ -109,7 +109,7 @@ final class WorkloadTimeoutWarning {
         .toList();
   }
 
-  private static String names(List<Timeout> timeouts, Deployment<?> system) {
+  private static String names(List<Timeout> timeouts) {
     return timeouts.stream()
         .map(timeout -> timeout.setting() + " (" + Durations.words(timeout.longest()) + ")")
         .distinct()

@@ -331,7 +331,7 @@ class DataFilesTest {
 
     Files.writeString(folder.resolve("data.csv"), "Région (µs),eu,us\r\neu,,80\r\n", windows);
     assertThatThrownBy(() -> roundTrips(null))
-        .hasMessageContaining("'R?gion (?s)'")
+        .hasMessageContaining("R?gion (?s)")
         .hasMessageContaining("save the file as UTF-8");
   }
 

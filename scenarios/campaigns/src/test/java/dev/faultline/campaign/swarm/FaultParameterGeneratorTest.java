@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A new effect needs a kind, which the scenario language and campaigns know it by. */
@@ -27,14 +28,22 @@ class FaultParameterGeneratorTest {
   void everyEffectIsDrawnByTheKindThatItIsOf() {
     FaultParameterSource pool = pool();
     Set<Class<?>> drawn = new HashSet<>();
-    for (FaultKind kind : FaultKind.ofEffects()) {
+    Set<FaultKind> onlyStated = Set.of(FaultKind.ADD_PARTITIONS, FaultKind.PARTITION_NEMESIS);
+    for (FaultKind kind :
+        FaultKind.ofEffects().stream().filter(each -> !onlyStated.contains(each)).toList()) {
       for (int seed = 1; seed <= SEEDS; seed++) {
         Effect effect = FaultDescriptors.of(kind).draw(pool, SeededRandom.of("test", seed));
         assertThat(effect.kind()).isEqualTo(kind);
         drawn.add(effect.getClass());
       }
     }
-    assertThat(drawn).containsExactlyInAnyOrder(Effect.class.getPermittedSubclasses());
+    assertThat(
+            Stream.of(Effect.class.getPermittedSubclasses())
+                .filter(type -> !drawn.contains(type))
+                .map(Class::getSimpleName))
+        .as("the effects that only scenarios and the generators of families state")
+        .containsExactlyInAnyOrder(
+            "AddPartitions", "GatedRollingRestart", "MessageClog", "PartitionNemesis", "SlowSyncs");
   }
 
   /** Of five servers that tolerate everything. */

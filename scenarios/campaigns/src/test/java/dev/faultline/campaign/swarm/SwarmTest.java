@@ -135,6 +135,8 @@ class SwarmTest {
     // These need the sockets and threads of programs.
     List.of("reset", "stall").forEach(tolerated::remove);
     tolerated.remove("traitor");
+    // Campaigns keep these where a scenario states them, but never draw them.
+    List.of("addPartitions", "partitionNemesis").forEach(tolerated::remove);
     assertThat(kinds(swarmOf(FIVE))).isEqualTo(tolerated);
   }
 

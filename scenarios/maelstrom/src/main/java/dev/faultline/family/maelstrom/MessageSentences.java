@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -100,14 +101,15 @@ final class MessageSentences {
   private Sentence call(Sending request, Sending answer, Predicate<Sending> isRelated) {
     Optional<StaleAnswer> stale = Optional.ofNullable(staleByEvent.get(answer.event()));
     String text =
-        "%s sends %s to %s, which answers %s%s%s"
-            .formatted(
-                request.from(),
-                content(request),
-                request.to(),
-                content(answer),
-                fate(answer),
-                stale.map(fact -> ": " + fact.describe()).orElse(""));
+        String.format(
+            Locale.ROOT,
+            "%s sends %s to %s, which answers %s%s%s",
+            request.from(),
+            content(request),
+            request.to(),
+            content(answer),
+            fate(answer),
+            stale.map(fact -> ": " + fact.describe()).orElse(""));
     Priority priority =
         stale.isPresent()
             ? Priority.CAUSE

@@ -36,7 +36,7 @@ public final class SweepFolder implements SweepStore {
   private final SweepRunJournal loads;
   private final SweepRunJournal flows;
 
-  /** Like {@link #SweepFolder(Path, Sweep)}, as a part of a command's output. */
+  /** Uses the sweep's folder below {@code out}, as a part of a command's output. */
   public SweepFolder(Path out, Sweep sweep, OutputFiles files) {
     this(files.avoidingInputs(path(out, sweep), input -> input.endsWith("sweep.csv")), files);
   }

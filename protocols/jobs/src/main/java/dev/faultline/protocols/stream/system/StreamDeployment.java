@@ -170,7 +170,7 @@ final class StreamDeployment
                   + "), so a source subtask emits no watermark and no window fires; add partitions or set idleness",
               false));
     }
-    keyGroupsMisfit(run).ifPresent(misfits::add);
+    keyGroupsMisfit().ifPresent(misfits::add);
     if (setup.flink().checkpointInterval().isPresent()) {
       checkpointTimeoutMisfit().ifPresent(misfits::add);
     }
@@ -193,7 +193,7 @@ final class StreamDeployment
     return misfits;
   }
 
-  private Optional<ConfigProblem> keyGroupsMisfit(RunSettings run) {
+  private Optional<ConfigProblem> keyGroupsMisfit() {
     String setting = "flink.pipeline.max-parallelism";
     int groups = setup.flink().keyGroups();
     return groups >= setup.parallelism() && groups <= MAX_KEY_GROUPS

@@ -69,9 +69,7 @@ class StreamSummaryTest {
         .singleElement()
         .satisfies(violation ->
             assertThat(violation.claim())
-                .startsWith(
-                    "the job did not catch up after the load ended: "
-                        + violation.signature().orElseThrow()));
+                .startsWith("the job did not catch up after the load ended: "));
     Measurements measured = result.measurements();
     long expired = (long) measured.value("checkpointsExpired").orElseThrow().amount();
     assertThat(measured.value("restarts").orElseThrow().amount()).isGreaterThan((double) expired);

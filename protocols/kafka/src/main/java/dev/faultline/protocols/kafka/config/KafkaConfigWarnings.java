@@ -105,11 +105,7 @@ public final class KafkaConfigWarnings {
                 plan.topics().stream().map(ResolvedTopicConfig::flushMessages).distinct().count()
                     > 1,
                 "topics",
-                "flush.messages differs between topics, internal ones included, but a simulated flush syncs the whole disk: the other topics lose fewer records than in Kafka"),
-            warningIf(
-                run.network().isLossy() && run.network().tcp().isEmpty(),
-                "producer.request.timeout.ms",
-                "without network.tcp, each lost message stalls its connection until the request times out; set network.tcp: true to have it retransmitted"))
+                "flush.messages differs between topics, internal ones included, but a simulated flush syncs the whole disk: the other topics lose fewer records than in Kafka"))
         .flatMap(Function.identity())
         .toList();
   }

@@ -129,11 +129,11 @@ class EffectiveSettingsTest {
   void surprisingSettingsCauseWarnings() {
     String config =
         "producer: { acks: 1, transaction.timeout.ms: 5s }, broker: { min.insync.replicas: 2 }";
-    Scenario scenario = Scenarios.parse(Settings.yaml(config), "network.loss=1%");
+    Scenario scenario = Scenarios.parse(Settings.yaml(config));
     RunSettings run = scenario.prepare(Scenarios.PROTOCOLS).settings();
     assertThat(KafkaConfigWarnings.misfits(Settings.plan(config), run))
         .extracting(ConfigProblem::setting)
-        .containsExactly("broker.min.insync.replicas", "producer.request.timeout.ms");
+        .containsExactly("broker.min.insync.replicas");
     assertThat(Scenarios.inactiveSettings(scenario))
         .singleElement()
         .asString()

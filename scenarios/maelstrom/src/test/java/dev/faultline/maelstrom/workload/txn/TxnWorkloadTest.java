@@ -151,8 +151,11 @@ class TxnWorkloadTest {
   void whatElleMissesIsAViolationUnlessItsVerdictIsWanted(String history) {
     assertThat(replay(history, "read-committed").verdict()).isEqualTo(Verdict.VIOLATION);
     assertThat(replay(history, "read-committed", AS_JEPSEN).checks())
-        .anySatisfy(
-            check -> assertThat(check.why().orElse("")).contains("check finds a violation"));
+        .anySatisfy(check ->
+            assertThat(check.warnings())
+                .singleElement()
+                .asString()
+                .contains("check finds a violation"));
     assertThat(replay(history, "read-committed", "system.config.exhaustive=true").verdict())
         .isEqualTo(Verdict.VIOLATION);
   }

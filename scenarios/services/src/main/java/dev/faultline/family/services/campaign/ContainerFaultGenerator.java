@@ -8,6 +8,7 @@ import dev.faultline.fault.FactTrigger;
 import dev.faultline.fault.FaultAction;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultRule;
+import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
@@ -184,9 +185,12 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
     // The drawn type of message may never travel on this edge.
     Map<String, Object> link =
         Map.of(
-            "from", hitsRequests ? callers : callee,
-            "to", hitsRequests ? callee : callers,
-            "message", Optional.empty());
+            "from",
+            LinkEnd.of(hitsRequests ? callers : callee),
+            "to",
+            LinkEnd.of(hitsRequests ? callee : callers),
+            "message",
+            Optional.empty());
     RecordShape shape = RecordShape.of(effect.getClass());
     Object moved = effect;
     for (int component = 0; component < shape.size(); component++) {

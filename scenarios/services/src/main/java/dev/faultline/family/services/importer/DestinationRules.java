@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Durations;
 import java.util.HashMap;
 import java.util.List;
@@ -97,14 +98,14 @@ final class DestinationRules {
             .map(Durations::format));
   }
 
-  Optional<String> outlierDetection(KubernetesManifest service, String subset) {
+  Optional<Tree> outlierDetection(KubernetesManifest service, String subset) {
     return section(service, subset, "outlierDetection").map(DestinationRules::outlierDetection);
   }
 
   /**
    * Istio accepts {@code consecutiveErrors}, but {@code applyOutlierDetection} does not read it.
    */
-  private static String outlierDetection(ManifestField given) {
+  private static Tree outlierDetection(ManifestField given) {
     YamlFlowMapping settings = new YamlFlowMapping();
     for (String key : List.of("consecutive5xxErrors", "consecutiveGatewayErrors")) {
       settings.putIfPresent(key, given.get(key).integer());
@@ -116,6 +117,6 @@ final class DestinationRules {
       // Istio takes 0 for an omitted value.
       settings.putIfPresent(key, given.get(key).integer().filter(percent -> percent > 0));
     }
-    return settings.isEmpty() ? "true" : settings.toString();
+    return YamlFlowMapping.tree(settings.isEmpty() ? true : settings);
   }
 }
