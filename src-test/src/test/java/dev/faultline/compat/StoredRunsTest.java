@@ -138,6 +138,7 @@ class StoredRunsTest {
     assertThat(ownSeed.exit()).as(ownSeed.output()).isZero();
     assertThat(older.exit()).as(older.output()).isEqualTo(1);
     assertThat(older.output()).contains("primary-backup/loss-within-lag");
+    assertThat(InProcess.run("explain", failure).output()).contains("loss-within-lag");
   }
 
   @Test
@@ -155,6 +156,10 @@ class StoredRunsTest {
         .containsIgnoringWhitespaces("another verdict: pass, recorded as violation")
         .doesNotContainIgnoringCase("nondeterminis");
     assertThat(done.exit()).isEqualTo(2);
+
+    Files.delete(folder.resolve("result.json"));
+    Path found = Files.move(folder.resolve("scenario.yaml"), folder.resolve("found.yaml"));
+    assertThat(InProcess.run("replay", found.toString()).exit()).isEqualTo(2);
   }
 
   @ParameterizedTest(name = "{0} {1}")

@@ -13,7 +13,6 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Options;
 import dev.faultline.simulation.Retention;
-import dev.faultline.simulation.RunNotes;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.Simulation;
 import dev.faultline.trace.EventKind;
@@ -87,7 +86,7 @@ public final class HungRunRecorder {
         result.leaders(),
         result.levels(),
         result.readings(),
-        RunNotes.NONE);
+        result.notes());
   }
 
   private static final class Reached extends RuntimeException {

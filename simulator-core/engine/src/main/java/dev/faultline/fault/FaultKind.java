@@ -53,6 +53,14 @@ public enum FaultKind {
     return Stream.of(values()).filter(kind -> kind != ABANDON).toList();
   }
 
+  /**
+   * Returns the kind under which {@code fuzz.faults} lists this one, as campaigns never draw two
+   * kinds.
+   */
+  public FaultKind listedAs() {
+    return this == ADD_PARTITIONS ? ADD : injected();
+  }
+
   /** Returns the key of this kind in a scenario. */
   public String word() {
     return word;
@@ -63,7 +71,7 @@ public enum FaultKind {
     return word;
   }
 
-  /** Returns the kind of the faults that this one injects, as {@code fuzz.faults} lists it. */
+  /** Returns the kind of the faults that this one injects. */
   public FaultKind injected() {
     return this == PARTITION_NEMESIS ? PARTITION : this;
   }

@@ -34,7 +34,7 @@ record ReschedulableFaults(List<Fault> faults, boolean isBeyondBudget) {
     List<Fault> faults =
         pinned.base().faults().stream()
             .filter(fault ->
-                kinds.isEmpty() || kinds.get().contains(fault.effect().kind().injected().word()))
+                kinds.isEmpty() || kinds.get().contains(fault.effect().kind().listedAs().word()))
             .filter(
                 fault -> pinned.generator().map(family -> family.reschedules(fault)).orElse(true))
             .toList();

@@ -66,7 +66,8 @@ public final class DataFileText {
         for (int i = 0; i < count; i++) {
           char c = buffer[i];
           if (c == 0) {
-            throw new IllegalArgumentException("expected text, got binary data; save it as CSV");
+            throw new IllegalArgumentException(
+                "expected text, got binary data or UTF-16 without a byte order mark; save it as CSV in UTF-8");
           }
           lineLength = c == '\n' || c == '\r' ? 0 : lineLength + 1;
           hasUndecodableBytes |= c == TextFileDecoder.UNDECODABLE;

@@ -116,7 +116,7 @@ public enum DataFileTimeUnit {
 
   private static void requireDecodableUnit(String title) {
     if (UNDECODABLE_UNIT.matcher(title).find()) {
-      throw new IllegalArgumentException("expected a unit such as ms or us in '" + title + "'");
+      throw new IllegalArgumentException("cannot read the unit in '" + title + "'");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.scenario.file;
 
+import dev.faultline.fault.FaultKind;
 import dev.faultline.scenario.FuzzSection;
 import dev.faultline.scenario.ValueRange;
 import dev.faultline.scenario.form.Codec;
@@ -52,7 +53,11 @@ final class FuzzCodec {
 
   /** Returns the codec for {@code any}, or a list such as {@code [crash, pause]}. */
   private static Codec<List<String>> faultKinds() {
-    List<String> all = List.copyOf(Glossary.faults().keySet());
+    List<String> all =
+        FaultKind.ofEffects().stream()
+            .filter(kind -> kind.listedAs() == kind)
+            .map(FaultKind::word)
+            .toList();
     return new UnionCodec<>(
         "any, or a list of kinds of fault such as [crash, partition]",
         EnumCodec.of(List.of("any")).as(any -> all, kinds -> "any"),

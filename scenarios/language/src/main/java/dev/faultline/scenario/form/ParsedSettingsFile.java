@@ -78,7 +78,10 @@ record ParsedSettingsFile(Value reference, Path path, List<SettingsNode> documen
       if (Files.size(path) > MAX_BYTES) {
         throw reference.error("'" + name + "' is larger than 1 MiB");
       }
-      String text = TextFileDecoder.decode(Files.readAllBytes(path));
+      // YAML allows the usual replacement character, so a comment may be in another encoding.
+      String text =
+          TextFileDecoder.decode(Files.readAllBytes(path))
+              .replace(TextFileDecoder.UNDECODABLE, '\uFFFD');
       if (text.indexOf(0) >= 0) {
         throw reference.error("expected a properties file, got binary data in '" + name + "'");
       }

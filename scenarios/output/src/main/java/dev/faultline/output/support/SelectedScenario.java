@@ -96,6 +96,20 @@ public final class SelectedScenario {
             .map(options::withSeed);
   }
 
+  /** Returns the run of an older failure that still fails, and any other selection unchanged. */
+  public SelectedScenario reproducing(CliEnvironment environment) {
+    Optional<ScenarioOptions> failing = withFailingSeed(environment);
+    if (failing.isEmpty()) {
+      return this;
+    }
+    SelectedScenario other = new SelectedScenario(environment, failing.get(), hangTimeout);
+    environment.complain(
+        "faultline: showing seed "
+            + other.scenario().seed()
+            + ", because this older failure no longer occurs with its own seed");
+    return other;
+  }
+
   /** Returns the scenario that the options select apart from {@code --set}. */
   public Scenario withoutOverrides() {
     return drawnIfSwarm(seeded(new ScenarioLoader(protocols).load(file, List.of())));

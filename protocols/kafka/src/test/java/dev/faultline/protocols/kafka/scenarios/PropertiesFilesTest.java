@@ -11,6 +11,7 @@ import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,16 @@ class PropertiesFilesTest {
     Files.writeString(folder.resolve("a.properties"), "# Größe\nacks=1", Charset.forName(encoding));
     assertThat(Settings.config(load("producer: a.properties")).producer().acks())
         .isEqualTo(Acks.LEADER);
+  }
+
+  @Test
+  void aCommentInLatin1DoesNotTurnYamlIntoProperties() throws IOException {
+    Files.writeString(
+        folder.resolve("a.yml"),
+        "# Größe\nacks: \"1\"  # leader only",
+        StandardCharsets.ISO_8859_1);
+
+    assertThat(Settings.config(load("producer: a.yml")).producer().acks()).isEqualTo(Acks.LEADER);
   }
 
   @Test

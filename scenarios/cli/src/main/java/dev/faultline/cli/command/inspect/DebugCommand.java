@@ -65,7 +65,8 @@ public final class DebugCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
+    SelectedScenario selected =
+        new SelectedScenario(environment, options, hangTimeout.duration()).reproducing(environment);
     environment.report(selected.diagnosticsForInspection());
     BufferedReader in =
         new BufferedReader(new InputStreamReader(environment.in(), Charset.defaultCharset()));

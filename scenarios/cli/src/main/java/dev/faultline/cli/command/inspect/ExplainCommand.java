@@ -72,7 +72,8 @@ public final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     boolean isOfMoment = moment.selectsOne(spec.commandLine());
-    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
+    SelectedScenario selected =
+        new SelectedScenario(environment, options, hangTimeout.duration()).reproducing(environment);
     environment.report(selected.diagnosticsForInspection());
 
     String replay =

@@ -117,7 +117,8 @@ public final class TraceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    SelectedScenario selected = new SelectedScenario(environment, options, hangTimeout.duration());
+    SelectedScenario selected =
+        new SelectedScenario(environment, options, hangTimeout.duration()).reproducing(environment);
     environment.report(selected.diagnosticsForInspection());
     TraceFilter filter = new TraceFilter(from, to, nodes, types, hidden);
 

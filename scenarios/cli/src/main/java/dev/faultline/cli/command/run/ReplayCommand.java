@@ -1,6 +1,8 @@
 package dev.faultline.cli.command.run;
 
 import dev.faultline.campaign.OlderFailures;
+import dev.faultline.campaign.fuzz.FailureFiles;
+import dev.faultline.check.Verdict;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.FingerprintFormat;
@@ -129,14 +131,22 @@ public final class ReplayCommand implements Callable<Integer> {
   private int compareVerdicts(Path file, FirstRun first, Execution execution) {
     CompletedRun replayed = first.run();
     String verdict = ResultJson.word(replayed.result().verdict());
-    Optional<String> other =
-        RecordedRun.storedVerdict(file).filter(stored -> !stored.equals(verdict));
+    Optional<String> known =
+        file.endsWith(FailureFiles.FOUND)
+            ? Optional.of(ResultJson.word(Verdict.VIOLATION))
+            : RecordedRun.storedVerdict(file);
+    Optional<String> other = known.filter(stored -> !stored.equals(verdict));
     Rows rows = new Rows(environment.ink());
     rows.row(
         "replayed",
         other
                 .map(stored -> "another verdict: " + verdict + ", recorded as " + stored)
-                .orElse("with the verdict " + verdict)
+                .orElse(
+                    "with the verdict "
+                        + verdict
+                        + (known.isPresent()
+                            ? ", as recorded"
+                            : "; no result.json has the recorded one"))
             + "; the fingerprint differs, because the recording has an earlier 'semantics'");
     print(first, replayed, execution, other.isEmpty(), rows, new NextSteps(environment.ink()));
     // Other timing can hide the recorded violation, so a pass does not show that it is fixed.
