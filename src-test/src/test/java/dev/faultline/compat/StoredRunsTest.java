@@ -138,7 +138,7 @@ class StoredRunsTest {
     assertThat(ownSeed.exit()).as(ownSeed.output()).isZero();
     assertThat(older.exit()).as(older.output()).isEqualTo(1);
     assertThat(older.output()).contains("primary-backup/loss-within-lag");
-    assertThat(InProcess.run("explain", failure).output()).contains("loss-within-lag");
+    assertThat(InProcess.run("explain", failure).output()).contains("--seed 909");
   }
 
   @Test

@@ -154,8 +154,7 @@ class ContainerScenarioGeneratorTest {
             effect instanceof Effect.Drain(Target.Named(List<NodeId> hosts)) && hosts.size() > 1)
         .anyMatch(effect ->
             effect instanceof Effect.Noise edge
-                && edge.from().equals(web)
-                && edge.to().equals(api));
+                && edge.from().listed().equals(web) && edge.to().listed().equals(api));
   }
 
   @Test
