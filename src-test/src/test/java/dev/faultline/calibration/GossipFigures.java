@@ -129,10 +129,13 @@ final class GossipFigures {
     }
   }
 
-  /** The formulas assume that all members begin their rounds together, so the first draw is 0. */
+  /**
+   * The formulas assume that all members begin their rounds together, so the draws at the start are
+   * 0.
+   */
   private static final class WithoutPhase extends ForwardingContext<GossipMessage> {
     private final Context<GossipMessage> delegate;
-    private boolean hasDrawnPhase;
+    private boolean hasStarted;
 
     WithoutPhase(Context<GossipMessage> delegate) {
       super(delegate);
@@ -146,25 +149,21 @@ final class GossipFigures {
 
     @Override
     public RandomGenerator random() {
-      if (hasDrawnPhase) {
-        return super.random();
-      }
-      hasDrawnPhase = true;
-      return () -> 0;
+      return hasStarted ? super.random() : () -> 0;
     }
   }
 
   private static final class Villager implements Node<Object> {
     private final Context<Object> context;
+    private final WithoutPhase phases;
     private final Gossip gossip;
     private boolean knows;
 
     Villager(Context<Object> context, List<NodeId> members) {
       this.context = context;
       this.knows = context.self().equals(members.getFirst());
-      this.gossip =
-          new Gossip(
-              new WithoutPhase(context.embed(message -> message)), members, SETTINGS, this::tell);
+      this.phases = new WithoutPhase(context.embed(message -> message));
+      this.gossip = new Gossip(phases, members, SETTINGS, this::tell);
     }
 
     private void tell(NodeId peer) {
@@ -176,6 +175,7 @@ final class GossipFigures {
     @Override
     public void start() {
       gossip.start();
+      phases.hasStarted = true;
     }
 
     @Override

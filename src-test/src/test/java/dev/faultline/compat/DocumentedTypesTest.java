@@ -98,7 +98,7 @@ class DocumentedTypesTest {
         import dev.faultline.node.Node;
         import dev.faultline.node.Missing;
         import dev.faultline.reports.*;
-        class Own extends Subject {} // Flow in a comment
+        class Own extends ComparedRun {} // RequestRates in a comment
         """;
     assertThat(internalInCode(code))
         .containsExactly(

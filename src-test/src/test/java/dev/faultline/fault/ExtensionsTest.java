@@ -254,6 +254,6 @@ class ExtensionsTest {
 
     assertThat(schema.at("/definitions/Scenario/properties").has("lateTerms")).isTrue();
     assertThat(schema.get("definitions").propertyNames())
-        .contains("ExtensionsTest.LateTerms", "ExtensionsTest.Freeze", "ExtensionsTest.Pauses");
+        .contains("ExtensionsTest.LateTerms", "ExtensionsTest.Pauses");
   }
 }

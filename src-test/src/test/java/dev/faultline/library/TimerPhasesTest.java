@@ -48,12 +48,12 @@ class TimerPhasesTest {
             0.11,
             1.11),
         new Case(
-            "{ protocol: balancer, config: { health: { check: { interval: 2s, timeout: 2s } } } }",
+            "{ protocol: balancer, config: { health: { check: { interval: 2s, timeout: 2s, fixedRate: true } } } }",
             "crash: { target: s1 }",
             4,
             6),
         new Case(
-            "{ protocol: balancer, config: { health: { check: { interval: 2s } } } }",
+            "{ protocol: balancer, config: { health: { check: { interval: 2s, fixedRate: true } } } }",
             "crash: { target: s1 }",
             3,
             5),

@@ -459,7 +459,7 @@ class VocabularyTest {
       textBlock =
           """
           sharded-store | shards: 18, table: { rows: 180 }                                         | true
-          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM                        | true
+          quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM, driver: false         | true
           quorum-store  | readConsistency: QUORUM, writeConsistency: QUORUM, class: SimpleStrategy | false
           quorum-store  | mode: dynamo, sloppyQuorum: false                                        | true
           """)

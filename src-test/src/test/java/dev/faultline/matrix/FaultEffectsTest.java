@@ -85,13 +85,13 @@ class FaultEffectsTest {
   @ParameterizedTest
   @CsvSource({"faults[0].slow.by=20ms", "system.serviceTime=100us"})
   void whatTheReportOfAnIdleSlowdownRecommendsWorks(String cure) {
-    RunResult idle = run(RAFT, SLOW_LEADER);
+    RunResult idle = run(RAFT, SLOW_LEADER, "disk.sync=0ms");
     assertThat(idle.computeIdleFaults())
         .singleElement()
         .extracting(IdleFault::why)
         .asString()
         .contains("by: ", "system.serviceTime");
-    RunResult cured = run(RAFT, SLOW_LEADER, cure);
+    RunResult cured = run(RAFT, SLOW_LEADER, "disk.sync=0ms", cure);
     assertThat(cured.computeIdleFaults()).isEmpty();
     assertThat(meanLatency(cured)).isGreaterThan(meanLatency(idle).plusMillis(15));
   }

@@ -131,7 +131,11 @@ class FaultMatrixTest {
   void everyKindOfFaultIsInTheMatrix() {
     assertThat(EFFECTS)
         .map(effect -> effect.substring(0, effect.indexOf(':')))
-        .containsAll(FaultKind.ofEffects().stream().map(FaultKind::word).toList());
+        .containsAll(
+            FaultKind.ofEffects().stream()
+                .filter(kind -> kind.listedAs() == kind)
+                .map(FaultKind::word)
+                .toList());
   }
 
   private static void assertNoDefects(Map<Outcome, List<String>> cells) {

@@ -155,7 +155,7 @@ class LookupTest {
   @CsvSource({
     "protocols, For tests of the command line.",
     "services, Compare-and-set: replaces",
-    "faults, partition       Partitions the network",
+    "faults, partition         Partitions the network",
     "checks, probe/versions-grow",
     "checks, linearizable",
   })

@@ -16,7 +16,7 @@ final class ClientWatches {
   private final Map<Watch, Runnable> callbacks = new LinkedHashMap<>();
 
   /** The notifications that were received and not yet delivered, by number. */
-  private final NavigableMap<Long, WatchNotification> inbox = new TreeMap<>();
+  private final NavigableMap<Long, Notice> inbox = new TreeMap<>();
 
   private long delivered;
 
@@ -37,7 +37,7 @@ final class ClientWatches {
   }
 
   /** Buffers a notification, which may be a duplicate or out of order. */
-  void receive(WatchNotification notice) {
+  void receive(Notice notice) {
     if (notice.number() > delivered) {
       inbox.put(notice.number(), notice);
     }
@@ -55,7 +55,7 @@ final class ClientWatches {
   /** Delivers the buffered notifications in order, up to a revision. */
   void deliverUpTo(long revision) {
     while (!inbox.isEmpty() && isDeliverable(inbox.firstEntry().getValue(), revision)) {
-      WatchNotification notice = inbox.pollFirstEntry().getValue();
+      Notice notice = inbox.pollFirstEntry().getValue();
       delivered = notice.number();
       context.report(new Notified(session, notice.watch(), notice.revision()));
       Runnable changed = callbacks.remove(notice.watch());
@@ -65,7 +65,7 @@ final class ClientWatches {
     }
   }
 
-  private boolean isDeliverable(WatchNotification notice, long revision) {
+  private boolean isDeliverable(Notice notice, long revision) {
     return notice.revision() <= revision && rules.isNext(notice.number(), delivered);
   }
 

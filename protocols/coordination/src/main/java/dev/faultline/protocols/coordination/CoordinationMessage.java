@@ -9,5 +9,5 @@ public sealed interface CoordinationMessage {
   record OfLog(LogMessage content) implements CoordinationMessage, Envelope {}
 
   /** A watch notification. If it is lost, the next response to the session repeats it. */
-  record Notify(long session, WatchNotification notice) implements CoordinationMessage {}
+  record Notify(long session, Notice notice) implements CoordinationMessage {}
 }

@@ -87,7 +87,7 @@ public final class CoordinationServer implements Node<CoordinationMessage> {
     }
 
     @Override
-    public void fired(NodeId client, long session, WatchNotification notice) {
+    public void fired(NodeId client, long session, Notice notice) {
       if (tracksLeases) {
         context.send(client, new Notify(session, notice));
       }

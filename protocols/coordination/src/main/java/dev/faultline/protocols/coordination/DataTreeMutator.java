@@ -23,7 +23,7 @@ final class DataTreeMutator {
   interface Listener {
     void changed(Step step);
 
-    void fired(NodeId client, long session, WatchNotification notice);
+    void fired(NodeId client, long session, Notice notice);
   }
 
   DataTreeMutator(
@@ -96,7 +96,7 @@ final class DataTreeMutator {
 
   private void fire(Watch watch) {
     for (State session : sessions.fire(watch)) {
-      WatchNotification notice = session.nextNotice(watch, revision);
+      Notice notice = session.nextNotice(watch, revision);
       if (rules.keepsNotices()) {
         session.keep(notice);
       }

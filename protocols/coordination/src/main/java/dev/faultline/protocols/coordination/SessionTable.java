@@ -33,7 +33,7 @@ final class SessionTable {
     private final SortedSet<Watch> watches = new TreeSet<>();
 
     /** The latest notifications, with consecutive numbers. */
-    private final List<WatchNotification> outbox = new ArrayList<>();
+    private final List<Notice> outbox = new ArrayList<>();
 
     private long notices;
 
@@ -55,16 +55,16 @@ final class SessionTable {
       return owned;
     }
 
-    WatchNotification nextNotice(Watch watch, long revision) {
-      return new WatchNotification(++notices, watch, revision);
+    Notice nextNotice(Watch watch, long revision) {
+      return new Notice(++notices, watch, revision);
     }
 
-    void keep(WatchNotification notice) {
+    void keep(Notice notice) {
       outbox.add(notice);
     }
 
     /** Returns the retained notifications with numbers above {@code delivered}. */
-    List<WatchNotification> after(long delivered) {
+    List<Notice> after(long delivered) {
       return delivered >= notices
           ? List.of()
           : outbox.subList(retainedUpTo(delivered), outbox.size());
@@ -83,12 +83,7 @@ final class SessionTable {
   }
 
   /** A session in a snapshot. Its ephemeral entries are restored from their owner field. */
-  record Saved(
-      long number,
-      NodeId client,
-      List<Watch> watches,
-      List<WatchNotification> outbox,
-      long notices) {
+  record Saved(long number, NodeId client, List<Watch> watches, List<Notice> outbox, long notices) {
     Saved {
       watches = List.copyOf(watches);
       outbox = List.copyOf(outbox);

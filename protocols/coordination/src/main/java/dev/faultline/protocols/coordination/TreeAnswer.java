@@ -32,7 +32,7 @@ public sealed interface TreeAnswer extends ConditionalWriteResult {
   record Noted() implements TreeAnswer {}
 
   /** The undelivered notifications, in order, that a client must see before this revision. */
-  record News(long revision, List<WatchNotification> notices) {
+  record News(long revision, List<Notice> notices) {
     public News {
       notices = List.copyOf(notices);
     }

@@ -93,7 +93,7 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
   private final class CriticalSection {
     private final Hold hold;
     private final MultiStepOperation<Raised> operation;
-    private final LockAttemptId tenure = new LockAttemptId(session, ++acquisitions);
+    private final Tenure tenure = new Tenure(session, ++acquisitions);
     private boolean entered;
     private long token;
 
@@ -121,7 +121,7 @@ public final class CriticalSectionClient<M> extends MultiStepClient<M, Hold, Rai
       if (answer instanceof TokenRefused) {
         pending = null;
         end(new Outcome.Failed<>("the resource refused its token"));
-      } else if (answer instanceof ValueIs(LockAttemptId same, long value)
+      } else if (answer instanceof ValueIs(Tenure same, long value)
           && pending instanceof ReadValue) {
         workOn(value);
       } else if (answer instanceof ValueWritten) {

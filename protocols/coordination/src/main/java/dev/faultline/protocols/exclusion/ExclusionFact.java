@@ -6,7 +6,7 @@ import dev.faultline.trace.Level;
 /** The facts that resources and lock holders report. */
 public sealed interface ExclusionFact extends Fact {
   /** A client believes that it holds a lock. */
-  record Locked(String lock, LockAttemptId tenure) implements ExclusionFact {
+  record Locked(String lock, Tenure tenure) implements ExclusionFact {
     @Override
     public String describe() {
       return "got the lock " + lock;
@@ -14,7 +14,7 @@ public sealed interface ExclusionFact extends Fact {
   }
 
   /** A resource served a holder's read. */
-  record ValueRead(String lock, LockAttemptId tenure, long value) implements ExclusionFact {
+  record ValueRead(String lock, Tenure tenure, long value) implements ExclusionFact {
     @Override
     public String describe() {
       return "let " + tenure.session().client() + " read " + lock + " = " + value;
@@ -22,7 +22,7 @@ public sealed interface ExclusionFact extends Fact {
   }
 
   /** A resource persisted a holder's write. */
-  record ValueStored(String lock, LockAttemptId tenure, long value) implements ExclusionFact {
+  record ValueStored(String lock, Tenure tenure, long value) implements ExclusionFact {
     @Override
     public String describe() {
       return "let " + tenure.session().client() + " write " + lock + " = " + value;
@@ -30,7 +30,7 @@ public sealed interface ExclusionFact extends Fact {
   }
 
   /** A resource rejected a holder because it has seen a higher fencing token. */
-  record HolderFenced(String lock, LockAttemptId tenure, long token, long greatest)
+  record HolderFenced(String lock, Tenure tenure, long token, long greatest)
       implements ExclusionFact {
     @Override
     public String describe() {

@@ -40,7 +40,7 @@ public final class FencedResourceServer extends DurableNode<ResourceMessage> {
 
   private record Seen(String lock, long token) implements Change {}
 
-  private record Stored(String lock, LockAttemptId tenure, long value) implements Change {}
+  private record Stored(String lock, Tenure tenure, long value) implements Change {}
 
   private record SnapshotValue(String lock, long value) implements Change {}
 
@@ -104,7 +104,7 @@ public final class FencedResourceServer extends DurableNode<ResourceMessage> {
     }
 
     /** Returns whether this acquisition, or a later one of the same session, has written. */
-    private boolean hasWritten(LockAttemptId tenure) {
+    private boolean hasWritten(Tenure tenure) {
       return tenure.number() <= written.lastNumber(tenure.session());
     }
 
@@ -112,7 +112,7 @@ public final class FencedResourceServer extends DurableNode<ResourceMessage> {
      * Returns whether a fencing token is accepted, and logs it if it is the highest so far. A
      * rejection is final, so it is sent only once the log is durable.
      */
-    private boolean checkToken(NodeId from, LockAttemptId tenure, String lock, long token) {
+    private boolean checkToken(NodeId from, Tenure tenure, String lock, long token) {
       long greatest = tokens.getOrDefault(lock, 0L);
       if (fence.refuses(token, greatest)) {
         log.whenDurable(() -> {
@@ -130,7 +130,7 @@ public final class FencedResourceServer extends DurableNode<ResourceMessage> {
     private void apply(Change change) {
       switch (change) {
         case Seen(String lock, long token) -> tokens.put(lock, token);
-        case Stored(String lock, LockAttemptId tenure, long value) -> {
+        case Stored(String lock, Tenure tenure, long value) -> {
           values.put(lock, value);
           written.complete(new RequestId(tenure.session(), tenure.number()), true);
         }

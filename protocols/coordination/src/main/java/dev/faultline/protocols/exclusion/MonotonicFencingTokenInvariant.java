@@ -17,7 +17,7 @@ import java.util.Map;
 /** Checks that a resource never serves a lower fencing token after a higher, even after a crash. */
 public final class MonotonicFencingTokenInvariant extends RootCauseInvariant {
   // The token of each acquisition, and the highest served for each lock; never iterated.
-  private final Map<LockAttemptId, Long> tokens = new RecentLockAcquisitions<>();
+  private final Map<Tenure, Long> tokens = new RecentLockAcquisitions<>();
   private final Map<String, Served> greatest = new HashMap<>();
 
   private record Served(long token, Sighting sighting) {}
@@ -45,7 +45,7 @@ public final class MonotonicFencingTokenInvariant extends RootCauseInvariant {
     }
   }
 
-  private void served(String lock, LockAttemptId tenure, NodeId resource, Verdicts verdicts) {
+  private void served(String lock, Tenure tenure, NodeId resource, Verdicts verdicts) {
     Long token = tokens.get(tenure);
     if (token == null) {
       return;

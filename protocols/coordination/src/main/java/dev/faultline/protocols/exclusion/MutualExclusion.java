@@ -51,7 +51,7 @@ public final class MutualExclusion extends NamedInvariant {
     };
   }
 
-  private static Optional<FactAssertion> by(String lock, LockAttemptId tenure) {
+  private static Optional<FactAssertion> by(String lock, Tenure tenure) {
     return Optional.of(
         new FactAssertion(lock, "tenure " + tenure.number() + " of " + tenure.session().client()));
   }
@@ -84,7 +84,7 @@ public final class MutualExclusion extends NamedInvariant {
             client, stored.lock(), stored.value(), lost.value(), lost.tenure().session().client()));
   }
 
-  private static boolean readBy(Sighting read, LockAttemptId tenure) {
+  private static boolean readBy(Sighting read, Tenure tenure) {
     return ((ValueRead) read.fact()).tenure().equals(tenure);
   }
 }

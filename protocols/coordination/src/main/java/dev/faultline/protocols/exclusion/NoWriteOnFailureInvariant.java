@@ -13,7 +13,7 @@ import java.util.Map;
 /** Checks that the write of a holder that reports a failure is never stored, even later. */
 public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
   /** The first of each acquisition's write and failure report; never iterated. */
-  private final Map<LockAttemptId, Sighting> first = new RecentLockAcquisitions<>();
+  private final Map<Tenure, Sighting> first = new RecentLockAcquisitions<>();
 
   public NoWriteOnFailureInvariant(String system) {
     super(
@@ -24,7 +24,7 @@ public final class NoWriteOnFailureInvariant extends RootCauseInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    LockAttemptId tenure =
+    Tenure tenure =
         fact instanceof HoldFailed failed ? failed.tenure() : ((ValueStored) fact).tenure();
     Sighting before = first.putIfAbsent(tenure, verdicts.sighting());
     if (before != null && before.fact().getClass() != fact.getClass()) {

@@ -5,7 +5,7 @@ import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
 import dev.faultline.protocols.exclusion.ExclusionFact.Locked;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRemoved;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockTaken;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Taken;
@@ -38,7 +38,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
 
   private record LockAtServer(NodeId server, String lock) {}
 
-  private record PendingGrant(NodeId server, LockAttemptId owner) {}
+  private record PendingGrant(NodeId server, Tenure owner) {}
 
   LeaseSafetyInvariant(String system, List<NodeId> servers, int quorum, Duration lease) {
     super(
@@ -82,7 +82,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
   }
 
   private void requireExpired(
-      NodeId server, String lock, String action, LockAttemptId other, Verdicts verdicts) {
+      NodeId server, String lock, String action, Tenure other, Verdicts verdicts) {
     Sighting now = verdicts.sighting();
     Sighting grant = liveGrant(server, lock, now.time());
     if (grant != null && !owner(grant).equals(other)) {
@@ -122,7 +122,7 @@ final class LeaseSafetyInvariant extends RootCauseInvariant {
     return grant != null && now - grant.time() < leaseNanos ? grant : null;
   }
 
-  private static LockAttemptId owner(Sighting grant) {
+  private static Tenure owner(Sighting grant) {
     return ((LockTaken) grant.fact()).owner();
   }
 }

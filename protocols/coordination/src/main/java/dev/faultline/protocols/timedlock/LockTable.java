@@ -1,7 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRanOut;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRemoved;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockTaken;
@@ -22,7 +22,7 @@ final class LockTable {
   private final Map<String, Held> locks = new LinkedHashMap<>();
 
   /** A granted lock; {@code since} is the time of the grant on the server's clock, in ns. */
-  record Held(LockAttemptId owner, long since) {}
+  record Held(Tenure owner, long since) {}
 
   record View(int locks) {}
 

@@ -2,8 +2,8 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
-import dev.faultline.protocols.exclusion.LockAttemptId;
 import dev.faultline.protocols.exclusion.Locker;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Take;
@@ -35,13 +35,13 @@ final class MajorityLockAcquirer implements Locker<TimedLockMessage> {
 
   /** One attempt to acquire the lock. Its sets are never iterated. */
   private static final class Attempt {
-    private final LockAttemptId owner;
+    private final Tenure owner;
     private final long began;
     private final Set<NodeId> granting = new HashSet<>();
     private final Set<NodeId> refusing = new HashSet<>();
     private boolean won;
 
-    Attempt(LockAttemptId owner, long began) {
+    Attempt(Tenure owner, long began) {
       this.owner = owner;
       this.began = began;
     }
@@ -67,7 +67,7 @@ final class MajorityLockAcquirer implements Locker<TimedLockMessage> {
   }
 
   private void startAttempt() {
-    attempt = new Attempt(new LockAttemptId(session, ++attempts), context.nanoTime());
+    attempt = new Attempt(new Tenure(session, ++attempts), context.nanoTime());
     sendToAll(new Take(lock, attempt.owner));
     attemptTimer.restart(config.clientRetry());
   }

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.simulation.Flaw;
 import dev.faultline.simulation.KnownFlaw;
 import java.time.Duration;
@@ -28,8 +28,7 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     public TimedLockRules rules() {
       return new TimedLockRules() {
         @Override
-        protected boolean isReleasedBy(
-            LockAttemptId releasing, LockAttemptId owner, long ageNanos) {
+        protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
           return true;
         }
       };
@@ -42,8 +41,7 @@ public enum TimedLockFlaw implements KnownFlaw<TimedLockRules> {
     public TimedLockRules rules() {
       return new TimedLockRules() {
         @Override
-        protected boolean isReleasedBy(
-            LockAttemptId releasing, LockAttemptId owner, long ageNanos) {
+        protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
           return ageNanos == 0;
         }
 

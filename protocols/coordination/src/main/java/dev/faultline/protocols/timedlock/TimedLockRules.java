@@ -1,7 +1,7 @@
 package dev.faultline.protocols.timedlock;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import java.time.Duration;
 
 /**
@@ -26,7 +26,7 @@ public class TimedLockRules {
    * Only the owner may release a lock, because the sender's own lock may have expired ("Correct
    * Implementation with a Single Instance"). The age counts from the lock's timestamp.
    */
-  protected boolean isReleasedBy(LockAttemptId releasing, LockAttemptId owner, long ageNanos) {
+  protected boolean isReleasedBy(Tenure releasing, Tenure owner, long ageNanos) {
     return releasing.equals(owner);
   }
 

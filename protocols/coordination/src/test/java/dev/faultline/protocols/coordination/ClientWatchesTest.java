@@ -12,13 +12,13 @@ class ClientWatchesTest {
   private final List<String> heard = new ArrayList<>();
   private final ClientWatches watchers =
       new ClientWatches(new FakeContext<>("c1"), new CoordinationRules(), 1);
-  private final WatchNotification first = watched(1, "/a", 10);
-  private final WatchNotification second = watched(2, "/b", 20);
+  private final Notice first = watched(1, "/a", 10);
+  private final Notice second = watched(2, "/b", 20);
 
-  private WatchNotification watched(long number, String path, long revision) {
+  private Notice watched(long number, String path, long revision) {
     Watch watch = Watch.entry(EntryPath.parse(path));
     watchers.add(watch, () -> heard.add(path));
-    return new WatchNotification(number, watch, revision);
+    return new Notice(number, watch, revision);
   }
 
   @Test

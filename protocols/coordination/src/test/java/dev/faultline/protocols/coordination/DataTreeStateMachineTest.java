@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DataTreeStateMachineTest {
-  private final List<WatchNotification> pushed = new ArrayList<>();
+  private final List<Notice> pushed = new ArrayList<>();
   private final DataTreeStateMachine machine = newMachine();
   private final long first = open(machine, "c1");
   private final long second = open(machine, "c2");
@@ -53,7 +53,7 @@ class DataTreeStateMachineTest {
           public void changed(Step step) {}
 
           @Override
-          public void fired(NodeId client, long session, WatchNotification notice) {
+          public void fired(NodeId client, long session, Notice notice) {
             pushed.add(notice);
           }
         });
@@ -83,7 +83,7 @@ class DataTreeStateMachineTest {
     return (Made) ask(session, new Create(path("/line/n"), "", true, true));
   }
 
-  private List<WatchNotification> unheard(long session, long delivered) {
+  private List<Notice> unheard(long session, long delivered) {
     return ((Renewed) machine.execute(new KeepAlive(session, delivered))).news().notices();
   }
 
@@ -156,9 +156,7 @@ class DataTreeStateMachineTest {
 
     ask(first, new Delete(holder.path()));
 
-    assertThat(unheard(second, 0))
-        .map(WatchNotification::watch)
-        .containsExactly(Watch.entry(holder.path()));
+    assertThat(unheard(second, 0)).map(Notice::watch).containsExactly(Watch.entry(holder.path()));
     assertThat(unheard(third, 0)).isEmpty();
   }
 
@@ -180,7 +178,7 @@ class DataTreeStateMachineTest {
     create("/a/c");
 
     assertThat(pushed)
-        .map(WatchNotification::watch)
+        .map(Notice::watch)
         .containsExactly(Watch.entry(path("/a")), Watch.children(path("/a")));
     assertThat(unheard(second, 0)).isEqualTo(pushed);
     assertThat(unheard(second, 1)).containsExactly(pushed.get(1));

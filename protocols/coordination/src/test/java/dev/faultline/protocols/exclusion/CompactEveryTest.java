@@ -54,7 +54,7 @@ class CompactEveryTest {
     for (int number = 1; number <= 10; number++) {
       resource.receive(
           SESSION.client(),
-          wrap.apply(new WriteValue(new LockAttemptId(SESSION, number), "k", 0, number)));
+          wrap.apply(new WriteValue(new Tenure(SESSION, number), "k", 0, number)));
       inner.fakeDisk().completeSyncs();
     }
     return inner.fakeDisk().wal().copy().size();

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FencedResourceServerTest {
-  private static final LockAttemptId OLD = new LockAttemptId(new Session(NodeId.of("c1"), 1), 1);
-  private static final LockAttemptId NEW = new LockAttemptId(new Session(NodeId.of("c2"), 1), 1);
+  private static final Tenure OLD = new Tenure(new Session(NodeId.of("c1"), 1), 1);
+  private static final Tenure NEW = new Tenure(new Session(NodeId.of("c2"), 1), 1);
 
   private final FakeContext<ResourceMessage> context = new FakeContext<>("r1");
   private int compactEvery;
@@ -56,13 +56,13 @@ class FencedResourceServerTest {
     WriteValue early = new WriteValue(OLD, "early", 33, 7);
     answerTo(early);
     for (int number = 1; number <= writes; number++) {
-      answerTo(new WriteValue(new LockAttemptId(NEW.session(), number), "k", number, number));
+      answerTo(new WriteValue(new Tenure(NEW.session(), number), "k", number, number));
       context.fakeDisk().crash();
       resource = newLife();
       assertThat(context.fakeDisk().wal().copy()).hasSizeLessThanOrEqualTo(every);
     }
 
-    LockAttemptId next = new LockAttemptId(OLD.session(), 2);
+    Tenure next = new Tenure(OLD.session(), 2);
     assertThat(answerTo(early)).isEqualTo(new ValueWritten(OLD));
     assertThat(context.facts()).containsOnlyOnce(new ValueStored("early", OLD, 7));
     assertThat(answerTo(new ReadValue(next, "early", 32))).isEqualTo(new TokenRefused(next));

@@ -10,8 +10,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MonotonicFencingTokenInvariantTest {
-  private static final LockAttemptId OLD = new LockAttemptId(new Session(NodeId.of("c1"), 0), 1);
-  private static final LockAttemptId NEW = new LockAttemptId(new Session(NodeId.of("c2"), 0), 1);
+  private static final Tenure OLD = new Tenure(new Session(NodeId.of("c1"), 0), 1);
+  private static final Tenure NEW = new Tenure(new Session(NodeId.of("c2"), 0), 1);
 
   @Test
   void aResourceServesNoSmallerToken() {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.timedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Take;
@@ -39,8 +39,8 @@ class FileServerTest {
                 method.getName().equals("clock") ? clock : method.invoke(context, args));
   }
 
-  private static LockAttemptId owner(long number) {
-    return new LockAttemptId(new Session(CLIENT, 1), number);
+  private static Tenure owner(long number) {
+    return new Tenure(new Session(CLIENT, 1), number);
   }
 
   private void restartAndSend(TimedLockMessage request) {

@@ -3,7 +3,7 @@ package dev.faultline.protocols.timedlock;
 import dev.faultline.protocols.exclusion.ExclusionFact.Locked;
 import dev.faultline.protocols.exclusion.ExclusionFact.ValueStored;
 import dev.faultline.protocols.exclusion.HoldFailed;
-import dev.faultline.protocols.exclusion.LockAttemptId;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockRemoved;
 import dev.faultline.protocols.timedlock.TimedLockFact.LockTaken;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 class TimedLockInvariantsTest {
   private static final Duration LEASE = Duration.ofSeconds(1);
-  private static final LockAttemptId C1 = new LockAttemptId(new Session(NodeId.of("c1"), 0), 1);
-  private static final LockAttemptId C2 = new LockAttemptId(new Session(NodeId.of("c2"), 0), 1);
+  private static final Tenure C1 = new Tenure(new Session(NodeId.of("c1"), 0), 1);
+  private static final Tenure C2 = new Tenure(new Session(NodeId.of("c2"), 0), 1);
 
   private static FilteringInvariantHarness rule(String name) {
     List<NodeId> servers = Stream.of("n1", "n2", "n3").map(NodeId::of).toList();

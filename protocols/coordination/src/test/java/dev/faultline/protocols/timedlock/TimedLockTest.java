@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.exclusion.CriticalSectionClient;
-import dev.faultline.protocols.exclusion.LockAttemptId;
 import dev.faultline.protocols.exclusion.LocksService;
 import dev.faultline.protocols.exclusion.LocksService.Hold;
 import dev.faultline.protocols.exclusion.ResourceMessage;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueIs;
 import dev.faultline.protocols.exclusion.ResourceMessage.ValueWritten;
+import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.timedlock.TimedLockMessage.OfResource;
 import dev.faultline.protocols.timedlock.TimedLockMessage.Release;
@@ -41,10 +41,10 @@ class TimedLockTest {
           CONFIG.clientRetry());
 
   /** The first attempt, and the first critical section. */
-  private final LockAttemptId first = tenure("c1");
+  private final Tenure first = tenure("c1");
 
-  private static LockAttemptId tenure(String client) {
-    return new LockAttemptId(new Session(NodeId.of(client), 0), 1);
+  private static Tenure tenure(String client) {
+    return new Tenure(new Session(NodeId.of(client), 0), 1);
   }
 
   private List<Object> sent() {

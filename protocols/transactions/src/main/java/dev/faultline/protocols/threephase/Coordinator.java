@@ -14,7 +14,7 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage.Repetition;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.ToCoordinator;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Shards;
@@ -61,10 +61,10 @@ final class Coordinator {
     private final NodeId client;
     private final Request request;
     private final SortedMap<NodeId, List<Item>> parts;
-    private final SortedMap<NodeId, List<KeyWithValue>> votes = new TreeMap<>();
+    private final SortedMap<NodeId, List<Seen>> votes = new TreeMap<>();
 
     /** The results from participants that committed the same request under another coordinator. */
-    private final SortedMap<NodeId, List<KeyWithValue>> duplicates = new TreeMap<>();
+    private final SortedMap<NodeId, List<Seen>> duplicates = new TreeMap<>();
 
     /** The servers that were suspected during this attempt. */
     private final SortedSet<NodeId> down = new TreeSet<>();
@@ -136,7 +136,7 @@ final class Coordinator {
     }
   }
 
-  private void vote(NodeId participant, Attempt attempt, List<KeyWithValue> seen) {
+  private void vote(NodeId participant, Attempt attempt, List<Seen> seen) {
     attempt.votes.put(participant, seen);
     if (rules.mayPreCommit(attempt.participants(), attempt.votes.keySet())) {
       voteTimeouts.forget(attempt.id);
@@ -146,7 +146,7 @@ final class Coordinator {
   }
 
   /** Handles a duplicate of a committed request, whose result the participants have cached. */
-  private void repeat(NodeId participant, Attempt attempt, List<KeyWithValue> seen) {
+  private void repeat(NodeId participant, Attempt attempt, List<Seen> seen) {
     attempt.duplicates.put(participant, seen);
     if (attempt.duplicates.keySet().containsAll(attempt.parts.keySet())) {
       end(attempt, false, done(attempt, Optional.of(attempt.duplicates.values())));
@@ -186,7 +186,7 @@ final class Coordinator {
     end(attempt, true, done(attempt, Optional.of(attempt.votes.values())));
   }
 
-  private static Done done(Attempt attempt, Optional<Collection<List<KeyWithValue>>> seen) {
+  private static Done done(Attempt attempt, Optional<Collection<List<Seen>>> seen) {
     Request request = attempt.request;
     return new Done(
         request.life(),

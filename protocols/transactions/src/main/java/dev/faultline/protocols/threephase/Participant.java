@@ -17,7 +17,7 @@ import dev.faultline.protocols.threephase.ThreePhaseMessage.State;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.StateRequest;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.ToParticipant;
 import dev.faultline.protocols.threephase.ThreePhaseMessage.Yes;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
@@ -115,7 +115,7 @@ final class Participant {
     long latest = log.replies().lastNumber(prepare.session());
     if (latest == prepare.number()) {
       lockQueue.release(prepare.id());
-      Optional<List<KeyWithValue>> seen = log.replies().lastReply(prepare.session()).orElseThrow();
+      Optional<List<Seen>> seen = log.replies().lastReply(prepare.session()).orElseThrow();
       context.send(
           request.coordinator(),
           seen.isPresent() ? new Repetition(prepare.id(), seen.get()) : new Refusal(prepare.id()));

@@ -6,7 +6,7 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.kit.ReplyCache;
 import dev.faultline.protocols.kit.RequestId;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -34,7 +34,7 @@ final class ThreePhaseDurableState {
   private final SortedMap<Txid, Boolean> decided = new TreeMap<>();
 
   /** The values that each client's last finished request read; empty if it was refused. */
-  private final ReplyCache<Optional<List<KeyWithValue>>> replies = new ReplyCache<>();
+  private final ReplyCache<Optional<List<Seen>>> replies = new ReplyCache<>();
 
   /** The outcomes below these marks were dropped; see {@link OutcomeGarbageCollector}. */
   private LowWaterMarks forgotten;
@@ -46,7 +46,7 @@ final class ThreePhaseDurableState {
 
     record Voted(Vote vote) implements Change {}
 
-    record Answered(RequestId request, Optional<List<KeyWithValue>> seen) implements Change {}
+    record Answered(RequestId request, Optional<List<Seen>> seen) implements Change {}
 
     record PreCommitted(Txid id) implements Change {}
 
@@ -93,7 +93,7 @@ final class ThreePhaseDurableState {
         participantState.prepare(vote.branch());
         votes.put(vote.branch().id(), vote);
       }
-      case Change.Answered(RequestId request, Optional<List<KeyWithValue>> seen) ->
+      case Change.Answered(RequestId request, Optional<List<Seen>> seen) ->
           replies.complete(request, seen);
       case Change.PreCommitted(Txid id) -> preCommitted.add(id);
       case Change.Decided(Txid id, boolean commit) -> decided.put(id, commit);
@@ -127,7 +127,7 @@ final class ThreePhaseDurableState {
     return participantState.value(key);
   }
 
-  ReplyCache<Optional<List<KeyWithValue>>> replies() {
+  ReplyCache<Optional<List<Seen>>> replies() {
     return replies;
   }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.threephase;
 import dev.faultline.network.Envelope;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.TransactionReply;
 import dev.faultline.protocols.transactions.commitment.TransactionWire;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -49,7 +49,7 @@ public sealed interface ThreePhaseMessage {
   }
 
   /** A yes vote: the participant is prepared. It includes the values that were read. */
-  record Yes(Txid id, List<KeyWithValue> seen) implements ToCoordinator {
+  record Yes(Txid id, List<Seen> seen) implements ToCoordinator {
     public Yes {
       seen = List.copyOf(seen);
     }
@@ -65,7 +65,7 @@ public sealed interface ThreePhaseMessage {
    * A no vote, because the participant committed the same request under another coordinator. It
    * includes the values that were read then.
    */
-  record Repetition(Txid id, List<KeyWithValue> seen) implements ToCoordinator {
+  record Repetition(Txid id, List<Seen> seen) implements ToCoordinator {
     public Repetition {
       seen = List.copyOf(seen);
     }

@@ -19,11 +19,11 @@ public final class BankTransactionMapper implements TransactionMapper<BankOperat
   }
 
   @Override
-  public BankResult result(BankOperation operation, Optional<List<KeyWithValue>> seen) {
+  public BankResult result(BankOperation operation, Optional<List<Seen>> seen) {
     return switch (operation) {
       case Transfer transfer -> new Transferred(seen.isPresent());
       case Audit(List<String> accounts) -> {
-        List<KeyWithValue> all = seen.orElseThrow();
+        List<Seen> all = seen.orElseThrow();
         yield new Balances(
             accounts.stream()
                 .map(account -> BankOperation.balance(TransactionMapper.at(account, all)))

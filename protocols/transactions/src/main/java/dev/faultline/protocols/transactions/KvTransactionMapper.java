@@ -39,8 +39,8 @@ public final class KvTransactionMapper implements TransactionMapper<TxnOperation
   }
 
   @Override
-  public Found result(TxnOperation operation, Optional<List<KeyWithValue>> seen) {
-    List<KeyWithValue> all = seen.orElseThrow();
+  public Found result(TxnOperation operation, Optional<List<Seen>> seen) {
+    List<Seen> all = seen.orElseThrow();
     return new Found(reads(operation).stream().map(key -> TransactionMapper.at(key, all)).toList());
   }
 }

@@ -26,8 +26,8 @@ final class ListAppendTransactionMapper
   }
 
   @Override
-  public ListsRead result(ListAppendOperation operation, Optional<List<KeyWithValue>> seen) {
-    List<KeyWithValue> all = seen.orElseThrow();
+  public ListsRead result(ListAppendOperation operation, Optional<List<Seen>> seen) {
+    List<Seen> all = seen.orElseThrow();
     return new ListsRead(
         operation.read().stream()
             .map(key -> elements(TransactionMapper.at(key, all).orElse("")))

@@ -38,7 +38,7 @@ public final class OrderTransactionMapper
    * no effect, so no order is ever set aside.
    */
   @Override
-  public OrdersResult result(OrdersOperation operation, Optional<List<KeyWithValue>> seen) {
+  public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
     return switch (operation) {
       case Order order when seen.isPresent() -> new Completed();
       case Order order -> new Refused("a service");

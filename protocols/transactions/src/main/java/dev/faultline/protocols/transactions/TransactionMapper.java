@@ -40,7 +40,7 @@ public interface TransactionMapper<O, R> {
    *
    * @param seen the values that were read, in any order; empty if the application refused
    */
-  R result(O operation, Optional<List<KeyWithValue>> seen);
+  R result(O operation, Optional<List<Seen>> seen);
 
   /**
    * Returns the result of a transaction that was rolled back because of one of its steps.
@@ -52,8 +52,8 @@ public interface TransactionMapper<O, R> {
   }
 
   /** Returns the value that was read for a key. */
-  static Optional<String> at(String key, List<KeyWithValue> seen) {
-    for (KeyWithValue each : seen) {
+  static Optional<String> at(String key, List<Seen> seen) {
+    for (Seen each : seen) {
       if (each.key().equals(key)) {
         return each.value();
       }

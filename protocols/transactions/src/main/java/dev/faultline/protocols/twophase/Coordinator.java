@@ -4,7 +4,7 @@ import dev.faultline.node.Context;
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.replicated.Session;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
@@ -82,7 +82,7 @@ final class Coordinator {
     private final ReadPhase reads;
     private final SortedMap<NodeId, List<Item>> parts;
     private final List<NodeId> participants;
-    private final SortedMap<NodeId, List<KeyWithValue>> votes = new TreeMap<>();
+    private final SortedMap<NodeId, List<Seen>> votes = new TreeMap<>();
     private boolean decided;
 
     Attempt(
@@ -100,7 +100,7 @@ final class Coordinator {
       this.participants = List.copyOf(parts.keySet());
     }
 
-    List<KeyWithValue> seen() {
+    List<Seen> seen() {
       return reads.mergedWith(votes.values());
     }
 
@@ -312,7 +312,7 @@ final class Coordinator {
     respond(attempt, Optional.empty());
   }
 
-  private void respond(Attempt attempt, Optional<List<KeyWithValue>> seen) {
+  private void respond(Attempt attempt, Optional<List<Seen>> seen) {
     respond(attempt, new Done(attempt.session.life(), attempt.number, seen));
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.twophase;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
@@ -68,9 +68,9 @@ final class ParticipantReadQueue {
   private void respond(NodeId coordinator, ReadRequest request) {
     Txid id = request.id();
     if (id.compareTo(log.holdings().oldest()) >= 0) {
-      List<KeyWithValue> seen =
+      List<Seen> seen =
           request.keys().stream()
-              .map(key -> new KeyWithValue(key, control.read(id, key, log.versions())))
+              .map(key -> new Seen(key, control.read(id, key, log.versions())))
               .toList();
       context.send(coordinator, new ReadResponse(id, seen));
     }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.twophase;
 
 import dev.faultline.node.Context;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /** The reads that a transaction does before it prepares, as its coordinator tracks them. */
 final class ReadPhase {
   private final SortedMap<NodeId, List<Item>> pending;
-  private final SortedMap<String, KeyWithValue> seen = new TreeMap<>();
+  private final SortedMap<String, Seen> seen = new TreeMap<>();
 
   ReadPhase(List<Item> reads, Shards shards) {
     pending = shards.split(reads);
@@ -28,7 +28,7 @@ final class ReadPhase {
   }
 
   /** Records a participant's response, and returns false if it is a duplicate. */
-  boolean add(NodeId participant, List<KeyWithValue> values) {
+  boolean add(NodeId participant, List<Seen> values) {
     boolean isFirst = pending.remove(participant) != null;
     if (isFirst) {
       values.forEach(value -> seen.put(value.key(), value));
@@ -41,8 +41,8 @@ final class ReadPhase {
   }
 
   /** Returns the first value that the transaction saw of each key, here or when it prepared. */
-  List<KeyWithValue> mergedWith(Collection<List<KeyWithValue>> votes) {
-    List<KeyWithValue> all = new ArrayList<>();
+  List<Seen> mergedWith(Collection<List<Seen>> votes) {
+    List<Seen> all = new ArrayList<>();
     votes.forEach(all::addAll);
     all.removeIf(later -> seen.containsKey(later.key()));
     all.addAll(seen.values());

@@ -4,7 +4,7 @@ import dev.faultline.network.Envelope;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage;
 import dev.faultline.protocols.raft.RaftMessage;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.values.NodeId;
 import java.util.List;
@@ -28,7 +28,7 @@ public sealed interface TwoPhaseMessage {
    * @param life the id of the client's incarnation
    * @param seen the values that were read; empty if the application refused
    */
-  record Done(long life, long number, Optional<List<KeyWithValue>> seen)
+  record Done(long life, long number, Optional<List<Seen>> seen)
       implements TwoPhaseMessage, Response {}
 
   /**
@@ -89,7 +89,7 @@ public sealed interface TwoPhaseMessage {
   record StepEnded(Txid id, String step, boolean refused) implements About {}
 
   /** The values for a {@link ReadRequest}. */
-  record ReadResponse(Txid id, List<KeyWithValue> seen) implements About {
+  record ReadResponse(Txid id, List<Seen> seen) implements About {
     public ReadResponse {
       seen = List.copyOf(seen);
     }
@@ -112,7 +112,7 @@ public sealed interface TwoPhaseMessage {
   }
 
   /** A yes vote: the participant is prepared. It includes the values that were read. */
-  record Yes(Txid id, List<KeyWithValue> seen) implements About {
+  record Yes(Txid id, List<Seen> seen) implements About {
     public Yes {
       seen = List.copyOf(seen);
     }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.twophase;
 
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.ParticipantState;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -29,7 +29,7 @@ final class VersionStore {
   private final Map<Txid, Txid> commitTimestamps = new HashMap<>();
 
   /** The values that a committed transaction replaced. */
-  record UndoRecord(Txid id, Txid commitTimestamp, List<KeyWithValue> replaced) {}
+  record UndoRecord(Txid id, Txid commitTimestamp, List<Seen> replaced) {}
 
   VersionStore(ParticipantState state) {
     this.state = state;
@@ -59,17 +59,15 @@ final class VersionStore {
 
   /** Keeps the versions that a branch is about to replace. */
   void beforeCommit(Branch branch, Txid commitTimestamp) {
-    List<KeyWithValue> replaced =
-        branch.writes().stream()
-            .map(write -> new KeyWithValue(write.key(), latest(write.key())))
-            .toList();
+    List<Seen> replaced =
+        branch.writes().stream().map(write -> new Seen(write.key(), latest(write.key()))).toList();
     add(new UndoRecord(branch.id(), commitTimestamp, replaced));
   }
 
   void add(UndoRecord undo) {
     undoLog.put(undo.commitTimestamp(), undo);
     commitTimestamps.put(undo.id(), undo.commitTimestamp());
-    for (KeyWithValue old : undo.replaced()) {
+    for (Seen old : undo.replaced()) {
       chains
           .computeIfAbsent(old.key(), key -> new TreeMap<>())
           .put(undo.commitTimestamp(), old.value());
@@ -81,7 +79,7 @@ final class VersionStore {
     while (!undoLog.isEmpty() && undoLog.firstKey().compareTo(state.oldest()) < 0) {
       UndoRecord undo = undoLog.pollFirstEntry().getValue();
       commitTimestamps.remove(undo.id());
-      for (KeyWithValue old : undo.replaced()) {
+      for (Seen old : undo.replaced()) {
         chains.computeIfPresent(
             old.key(),
             (key, chain) -> {

@@ -9,8 +9,8 @@ import dev.faultline.protocols.orders.OrdersOperation;
 import dev.faultline.protocols.orders.OrdersOperation.Order;
 import dev.faultline.protocols.orders.OrdersResult;
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
 import dev.faultline.protocols.transactions.OrderTransactionMapper;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -81,7 +81,7 @@ public record WorkflowTransactionMapper(
   }
 
   @Override
-  public OrdersResult result(OrdersOperation operation, Optional<List<KeyWithValue>> seen) {
+  public OrdersResult result(OrdersOperation operation, Optional<List<Seen>> seen) {
     return BUILT_IN.result(operation, seen);
   }
 

@@ -134,7 +134,7 @@ class IsolationLevelsTest {
     ListsRead result =
         translation.result(
             new ListAppendOperation.Read(List.of("k1", "k2")),
-            Optional.of(List.of(new KeyWithValue("k1", stored))));
+            Optional.of(List.of(new Seen("k1", stored))));
     assertThat(result.lists()).containsExactly(elements, List.of());
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Busy;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
@@ -42,8 +42,8 @@ class CoordinatorIsolationTest {
     return stage.sent();
   }
 
-  private static List<KeyWithValue> seen(String value) {
-    return List.of(new KeyWithValue("k1", Optional.of(value)));
+  private static List<Seen> seen(String value) {
+    return List.of(new Seen("k1", Optional.of(value)));
   }
 
   @Test

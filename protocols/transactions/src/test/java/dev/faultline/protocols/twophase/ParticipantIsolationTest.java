@@ -5,7 +5,7 @@ import static dev.faultline.protocols.twophase.Isolation.SNAPSHOT_ISOLATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Conflict;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
@@ -75,7 +75,7 @@ class ParticipantIsolationTest {
   }
 
   private static ReadResponse saw(long start, String value) {
-    return new ReadResponse(at(start), List.of(new KeyWithValue(KEY, Optional.of(value))));
+    return new ReadResponse(at(start), List.of(new Seen(KEY, Optional.of(value))));
   }
 
   @Test
@@ -84,7 +84,7 @@ class ParticipantIsolationTest {
     write(4, 6, "b");
 
     assertThat(read(2))
-        .containsExactly(new ReadResponse(at(2), List.of(new KeyWithValue(KEY, Optional.empty()))));
+        .containsExactly(new ReadResponse(at(2), List.of(new Seen(KEY, Optional.empty()))));
     assertThat(read(5)).containsExactly(saw(5, "a"));
     assertThat(read(7)).containsExactly(saw(7, "b"));
   }

@@ -3,7 +3,7 @@ package dev.faultline.protocols.twophase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.DoubtLevel;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
@@ -98,7 +98,7 @@ class ParticipantTest {
     prepare(5, 5, "b");
     context.fakeDisk().completeSyncs();
 
-    Yes vote = new Yes(id, List.of(new KeyWithValue("a", Optional.empty())));
+    Yes vote = new Yes(id, List.of(new Seen("a", Optional.empty())));
     assertThat(context.takeSent()).containsExactly(new Sent<>("n9", vote));
   }
 
@@ -112,7 +112,7 @@ class ParticipantTest {
   }
 
   private static Yes yes(long number) {
-    return new Yes(id(number), List.of(new KeyWithValue("a", Optional.empty())));
+    return new Yes(id(number), List.of(new Seen("a", Optional.empty())));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.faultline.output.sweep;
 
+import dev.faultline.campaign.swarm.ScenarioGeneratorPlugin;
 import dev.faultline.protocols.replicated.StateMachine;
 import dev.faultline.scenario.ClassPathEntries;
 import dev.faultline.scenario.Protocols;
@@ -7,6 +8,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScenarioException;
 import dev.faultline.simulation.CoreModules;
 import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.PluginLoader;
 import dev.faultline.sweep.Digest;
 import dev.faultline.sweep.Sweep;
 import java.io.File;
@@ -91,7 +93,13 @@ public final class CodeDigest {
   /** Returns Faultline's jars or class folders whose code affects runs. */
   static List<Path> modules() {
     Stream<Class<?>> protocols = Protocols.installed().types().stream();
-    return Stream.concat(OURS.stream(), protocols).map(CodeDigest::home).distinct().toList();
+    Stream<Class<?>> generators =
+        PluginLoader.providers(ScenarioGeneratorPlugin.class).stream().map(Object::getClass);
+    return Stream.of(OURS.stream(), protocols, generators)
+        .flatMap(types -> types)
+        .map(CodeDigest::home)
+        .distinct()
+        .toList();
   }
 
   static Path home(Class<?> type) {

@@ -67,7 +67,7 @@ final class Rebalancer {
   }
 
   /** Begins the changes that are due, in order; one that has to wait holds up the rest. */
-  void beginScheduled(StorageNodeMembership roster) {
+  void beginScheduled(Roster roster) {
     Partitioner partitioner = cluster.partitioner();
     for (; begun < due; begun++) {
       ScheduledShardChange change = schedule.get(begun);
@@ -84,7 +84,7 @@ final class Rebalancer {
     }
   }
 
-  private void move(Shard shard, List<NodeId> to, StorageNodeMembership roster) {
+  private void move(Shard shard, List<NodeId> to, Roster roster) {
     if (roster.hasRemovedAny(to) || to.equals(shard.replicas())) {
       facts.accept(new ScheduledChangeSkipped(begun, shard));
     } else {
@@ -100,7 +100,7 @@ final class Rebalancer {
     }
   }
 
-  void beginPlanned(StorageNodeMembership roster) {
+  void beginPlanned(Roster roster) {
     if (needsPlan && catalog.isIdle()) {
       needsPlan = false;
       planned.addAll(

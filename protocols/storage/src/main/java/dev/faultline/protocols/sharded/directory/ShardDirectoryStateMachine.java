@@ -38,14 +38,14 @@ final class ShardDirectoryStateMachine
   private ShardRoutingCatalog catalog;
   private ShardSplitMergePlanner resizer;
   private Rebalancer rebalancer;
-  private StorageNodeMembership roster;
+  private Roster roster;
   private MembersChanged inUse;
 
   private record State(
       ShardRoutingCatalog.State catalog,
       ShardSplitMergePlanner.State resizer,
       Rebalancer.State rebalancer,
-      StorageNodeMembership roster,
+      Roster roster,
       MembersChanged inUse) {}
 
   ShardDirectoryStateMachine(
@@ -62,7 +62,7 @@ final class ShardDirectoryStateMachine
             ShardRoutingCatalog.State.initial(cluster.initialShards(topology)),
             ShardSplitMergePlanner.State.INITIAL,
             Rebalancer.State.INITIAL,
-            StorageNodeMembership.initial(cluster.servers()),
+            Roster.initial(cluster.servers()),
             membership(0, cluster.servers().stream())));
   }
 

@@ -63,7 +63,7 @@ final class ShardSplitMergePlanner {
   }
 
   /** Begins merges for as long as there is room for a move. */
-  void beginMerges(BooleanSupplier mayMove, StorageNodeMembership roster) {
+  void beginMerges(BooleanSupplier mayMove, Roster roster) {
     while (!mergeCandidates.isEmpty() && mayMove.getAsBoolean()) {
       Shard shard = mergeCandidates.remove();
       Stream.of(
@@ -102,7 +102,7 @@ final class ShardSplitMergePlanner {
     return found.map(Colocation::neighbour);
   }
 
-  private boolean isFree(Shard shard, StorageNodeMembership roster) {
+  private boolean isFree(Shard shard, Roster roster) {
     return catalog.mayChange(shard)
         && !roster.hasRemovedAny(shard.replicas())
         && colocations.stream().noneMatch(each -> each.neighbour().equals(shard));

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.transactions.commitment;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,12 +22,7 @@ import java.util.function.Function;
  * @param participants all participants of the transaction
  */
 public record Branch(
-    Txid id,
-    Txid age,
-    List<KeyWithValue> writes,
-    List<KeyWithValue> seen,
-    long money,
-    List<NodeId> participants) {
+    Txid id, Txid age, List<Seen> writes, List<Seen> seen, long money, List<NodeId> participants) {
 
   /**
    * Executes items in order, buffering their writes.
@@ -57,9 +52,9 @@ public record Branch(
     return Optional.of(new Branch(id, age, list(writes), list(seen), money, participants));
   }
 
-  private static List<KeyWithValue> list(SortedMap<String, Optional<String>> values) {
-    List<KeyWithValue> list = new ArrayList<>(values.size());
-    values.forEach((key, value) -> list.add(new KeyWithValue(key, value)));
+  private static List<Seen> list(SortedMap<String, Optional<String>> values) {
+    List<Seen> list = new ArrayList<>(values.size());
+    values.forEach((key, value) -> list.add(new Seen(key, value)));
     return Collections.unmodifiableList(list);
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.transactions.commitment;
 
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -99,7 +99,7 @@ public final class ParticipantState {
   public void finish(Txid id, boolean commit) {
     Branch branch = prepared.remove(id);
     if (branch != null && commit) {
-      for (KeyWithValue write : branch.writes()) {
+      for (Seen write : branch.writes()) {
         write.value().ifPresent(value -> values.put(write.key(), value));
       }
     }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.transactions.commitment;
 
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +16,7 @@ public sealed interface TransactionReply {
    *
    * @param seen the values that were read; empty if the application refused
    */
-  record Done(long life, long number, Optional<List<KeyWithValue>> seen)
-      implements TransactionReply {}
+  record Done(long life, long number, Optional<List<Seen>> seen) implements TransactionReply {}
 
   /**
    * The attempt was aborted by a conflict or a timeout, and may be retried.

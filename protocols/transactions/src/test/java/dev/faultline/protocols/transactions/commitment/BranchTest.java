@@ -3,7 +3,7 @@ package dev.faultline.protocols.transactions.commitment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.transactions.Item;
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ class BranchTest {
         key -> Optional.of("30").filter(value -> key.equals("a")));
   }
 
-  private static KeyWithValue is(String key, String value) {
-    return new KeyWithValue(key, Optional.of(value));
+  private static Seen is(String key, String value) {
+    return new Seen(key, Optional.of(value));
   }
 
   @Test

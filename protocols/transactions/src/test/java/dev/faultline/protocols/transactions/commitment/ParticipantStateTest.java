@@ -2,7 +2,7 @@ package dev.faultline.protocols.transactions.commitment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.protocols.transactions.KeyWithValue;
+import dev.faultline.protocols.transactions.Seen;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -20,7 +20,7 @@ class ParticipantStateTest {
         new Branch(
             id(number),
             id(number),
-            List.of(new KeyWithValue("k", Optional.of("v" + number))),
+            List.of(new Seen("k", Optional.of("v" + number))),
             List.of(),
             0,
             List.of()));

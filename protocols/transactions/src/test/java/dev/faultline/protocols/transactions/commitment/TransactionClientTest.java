@@ -8,8 +8,8 @@ import dev.faultline.protocols.transactions.BankOperation;
 import dev.faultline.protocols.transactions.BankResult;
 import dev.faultline.protocols.transactions.BankTransactionMapper;
 import dev.faultline.protocols.transactions.Found;
-import dev.faultline.protocols.transactions.KeyWithValue;
 import dev.faultline.protocols.transactions.KvTransactionMapper;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.TxnOperation;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Answered;
 import dev.faultline.protocols.transactions.commitment.TransactionReply.AskElsewhere;
@@ -72,7 +72,7 @@ class TransactionClientTest {
   }
 
   private static Done done(Request request, String key, String value) {
-    List<KeyWithValue> seen = List.of(new KeyWithValue(key, Optional.of(value)));
+    List<Seen> seen = List.of(new Seen(key, Optional.of(value)));
     return new Done(request.life(), request.number(), Optional.of(seen));
   }
 

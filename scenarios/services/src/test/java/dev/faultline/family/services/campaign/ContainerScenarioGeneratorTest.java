@@ -154,7 +154,8 @@ class ContainerScenarioGeneratorTest {
             effect instanceof Effect.Drain(Target.Named(List<NodeId> hosts)) && hosts.size() > 1)
         .anyMatch(effect ->
             effect instanceof Effect.Noise edge
-                && edge.from().listed().equals(web) && edge.to().listed().equals(api));
+                && edge.from().listed().equals(web)
+                && edge.to().listed().equals(api));
   }
 
   @Test

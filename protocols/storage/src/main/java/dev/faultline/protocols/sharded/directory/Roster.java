@@ -20,17 +20,18 @@ import java.util.stream.Stream;
  * @param removed former members, to which nothing may move
  * @param lastReply the outcome of the latest command, for its retries
  */
-record StorageNodeMembership(List<NodeId> members, List<NodeId> removed, AdminReply lastReply) {
-  static StorageNodeMembership initial(List<NodeId> members) {
-    return new StorageNodeMembership(
-        members, List.of(), new AdminReply(0, new OrderOutcome.Done()));
+// This name stays, because facts or replicated state contain the record, so fingerprints can hash
+// it.
+record Roster(List<NodeId> members, List<NodeId> removed, AdminReply lastReply) {
+  static Roster initial(List<NodeId> members) {
+    return new Roster(members, List.of(), new AdminReply(0, new OrderOutcome.Done()));
   }
 
   boolean hasRemovedAny(List<NodeId> nodes) {
     return !Collections.disjoint(removed, nodes);
   }
 
-  StorageNodeMembership after(AdminRequest request, ShardedClusterSetup cluster) {
+  Roster after(AdminRequest request, ShardedClusterSetup cluster) {
     SortedSet<NodeId> next = new TreeSet<>(members);
     Optional<String> refusal = apply(request.order(), next, cluster.directory());
     int replicas = cluster.config().replicas();
@@ -38,7 +39,7 @@ record StorageNodeMembership(List<NodeId> members, List<NodeId> removed, AdminRe
       refusal = Optional.of("fewer servers would remain than a shard has replicas, " + replicas);
     }
     if (refusal.isPresent()) {
-      return new StorageNodeMembership(
+      return new Roster(
           members,
           removed,
           new AdminReply(request.number(), new OrderOutcome.Refused(refusal.get())));
@@ -47,7 +48,7 @@ record StorageNodeMembership(List<NodeId> members, List<NodeId> removed, AdminRe
         Stream.concat(removed.stream(), members.stream())
             .filter(node -> !next.contains(node))
             .toList();
-    return new StorageNodeMembership(
+    return new Roster(
         List.copyOf(next), former, new AdminReply(request.number(), new OrderOutcome.Done()));
   }
 

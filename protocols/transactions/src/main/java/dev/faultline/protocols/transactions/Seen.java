@@ -7,4 +7,6 @@ import java.util.Optional;
  *
  * @param value empty if the key is absent
  */
-public record KeyWithValue(String key, Optional<String> value) {}
+// This name stays, because facts or replicated state contain the record, so fingerprints can hash
+// it.
+public record Seen(String key, Optional<String> value) {}
