@@ -29,7 +29,8 @@ final class CommandExecutor implements AutoCloseable {
   private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\\\(.)");
 
   /** A reader's terminal shows a bar instead, and the order of these lines depends on timing. */
-  private static final Pattern PROGRESS = Pattern.compile("(?m)^faultline: progress: .*\\R");
+  private static final Pattern PROGRESS =
+      Pattern.compile("(?m)^faultline: (progress|after [^:]+): .*\\R");
 
   private static final List<String> JVM_OPTIONS =
       List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED");
