@@ -11,8 +11,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.reports.plot.ChartImage;
 import dev.faultline.reports.plot.ChartStyle;
 import dev.faultline.service.KvResult;
@@ -51,7 +51,7 @@ class LatencyChartTest {
   void whatItsClientHadNoTimeForIsNoFailure() {
     RunResult result =
         new SampleRun(60 * SECONDS, 60 * SECONDS)
-            .operation(10 * SECONDS, 1_000 * MILLIS, new Outcome.Failed<>(Operation.CLIENT_BUSY))
+            .unsent(10 * SECONDS, 1_000 * MILLIS, UnsentReason.CLIENT_BUSY)
             .result();
     XYDataset failures = plot(result).getDataset(LatencyChart.FAILURES);
     assertThat(failures.getSeriesKey(0).toString()).isEqualTo("never started");

@@ -13,6 +13,7 @@ import dev.faultline.history.OperationSummary;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.metrics.OperationStatsAccumulator;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
@@ -137,6 +138,13 @@ public final class SampleRun {
     return this;
   }
 
+  /** One operation that its client never sent. */
+  public SampleRun unsent(long intended, long wait, UnsentReason reason) {
+    history.add(
+        operation(history.size(), intended, intended + wait, reason.outcome()).asUnsent(reason));
+    return this;
+  }
+
   /** One operation with a given latency and outcome. */
   public SampleRun operation(long intended, long latency, Outcome<?> outcome) {
     Operation operation = operation(history.size(), intended, intended + latency, outcome);
@@ -162,7 +170,7 @@ public final class SampleRun {
             none.kinds(),
             none.idleBandwidth(),
             new LedgerContext(new TreeMap<>(), Optional.of(breakdown), 0, Optional.empty()),
-            Optional.empty(),
+            false,
             TypeCounts.NONE,
             Optional.empty()));
   }

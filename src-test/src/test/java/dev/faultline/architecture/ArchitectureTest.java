@@ -147,7 +147,7 @@ class ArchitectureTest {
 
   @Test
   void thePlatformDependsOnNoFamily() {
-    Rules.platformKnowsNoFamily(FamilyCode::includes, FamilyCode.EXCEPTIONS).check(CLASSES);
+    Rules.platformKnowsNoFamily(FamilyCode::includes).check(CLASSES);
   }
 
   /** Bytecode does not show what a string is compared with, so this reads the sources. */

@@ -5,14 +5,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The code of protocol families and of programs, and the platform's types that still use it. */
+/** The code of protocol families and of programs. */
 final class FamilyCode {
   private static final String ROOT = "dev.faultline.";
 
@@ -32,28 +30,13 @@ final class FamilyCode {
 
   private static final Predicate<JavaClass> PACKAGES =
       resideInAnyPackage(
-          ROOT + "protocols..",
-          ROOT + "program..",
-          ROOT + "maelstrom..",
-          ROOT + "family..",
-          ROOT + "callgraph");
+          ROOT + "protocols..", ROOT + "program..", ROOT + "maelstrom..", ROOT + "family..");
 
   /**
    * Matches a family's types in the platform's packages. Containers are part of the world model.
    */
   private static final Pattern NAMES =
-      Pattern.compile("(Kafka|CallGraph|Orchestrat|Paging|TimeToPage|FalseAlert|CallEdge).*");
-
-  /** Do not add to these: use a capability of the deployment, or a family's service interface. */
-  static final Set<String> EXCEPTIONS =
-      Stream.of(
-              "fault.ContainerGroups",
-              "history.RunMeasurements",
-              "scenario.fault.ContainerFaultDescriptor",
-              "simulation.RunResult",
-              "simulation.SimulationAssembler")
-          .map(ROOT::concat)
-          .collect(Collectors.toUnmodifiableSet());
+      Pattern.compile("(Kafka|CallGraph|Paging|TimeToPage|FalseAlert|CallEdge).*");
 
   private FamilyCode() {}
 

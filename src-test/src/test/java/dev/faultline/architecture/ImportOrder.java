@@ -46,7 +46,7 @@ record ImportOrder(String root, List<Rank> ranks) {
             core("values", "random"),
             core("trace"),
             core("stateview"),
-            core("callgraph", "diagnostic"),
+            core("diagnostic"),
             core("engine"),
             core("clock", "disk", "network", "work"),
             core("flow", "figures"),

@@ -9,7 +9,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -147,54 +146,21 @@ final class Rules {
   }
 
   /**
-   * Only a family's own code depends on it. An exception that is no longer needed fails too, so the
-   * list can only shrink.
+   * Only a family's own code depends on it.
    *
    * @param family selects top-level types
-   * @param exceptions the full names of top-level types
    */
-  static ArchRule platformKnowsNoFamily(Predicate<JavaClass> family, Set<String> exceptions) {
-    return classes()
-        .that(
-            describe(
-                "belong to the platform", type -> !family.test(topLevel(type)) && !isCompat(type)))
-        .should(
-            new ArchCondition<>("depend on no family, apart from the listed exceptions") {
-              private final Set<String> unneeded = new TreeSet<>(exceptions);
-
-              @Override
-              public void check(JavaClass type, ConditionEvents events) {
-                String name = topLevel(type).getName();
-                for (Dependency use : type.getDirectDependenciesFromSelf()) {
-                  if (family.test(topLevel(use.getTargetClass().getBaseComponentType()))) {
-                    unneeded.remove(name);
-                    events.add(
-                        new SimpleConditionEvent(
-                            use, exceptions.contains(name), use.getDescription()));
-                  }
-                }
-              }
-
-              @Override
-              public void finish(ConditionEvents events) {
-                for (String name : unneeded) {
-                  events.add(
-                      SimpleConditionEvent.violated(
-                          name, name + " needs no exception: remove it from the list"));
-                }
-              }
-            });
+  static ArchRule platformKnowsNoFamily(Predicate<JavaClass> family) {
+    DescribedPredicate<JavaClass> ofFamily =
+        describe("belong to a family", type -> family.test(topLevel(type.getBaseComponentType())));
+    return noClasses()
+        .that(DescribedPredicate.not(ofFamily))
+        .should()
+        .dependOnClassesThat(ofFamily);
   }
 
   static JavaClass topLevel(JavaClass type) {
     return type.getEnclosingClass().map(Rules::topLevel).orElse(type);
-  }
-
-  private static boolean isCompat(JavaClass type) {
-    return type.getEnclosingClass()
-        .map(Rules::isCompat)
-        .orElseGet(() ->
-            type.getName().startsWith("dev.faultline.") && type.isAnnotatedWith(Deprecated.class));
   }
 
   static ArchRule noPrinting(String root, String... except) {

@@ -10,8 +10,6 @@ import dev.faultline.architecture.ImportOrder.Rank;
 import dev.faultline.node.Node;
 import dev.faultline.trace.Fact;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every rule of {@link Rules} catches a violation, and only that. */
@@ -56,19 +54,12 @@ class RulesTest {
   }
 
   @Test
-  void dependencyOnAFamilyIsCaughtUnlessItIsListed() {
-    assertThat(violations(platformKnowsNoFamily(), "order"))
+  void dependencyOnAFamilyIsCaught() {
+    assertThat(
+            violations(
+                Rules.platformKnowsNoFamily(resideInAPackage(FIXTURE + ".order.high")), "order"))
         .isNotEmpty()
         .allSatisfy(line -> assertThat(line).contains("low.Upward", "high.Top"));
-    assertThat(violations(platformKnowsNoFamily("low.Upward"), "order")).isEmpty();
-  }
-
-  @Test
-  void exceptionThatIsNoLongerNeededIsCaught() {
-    assertThat(violations(platformKnowsNoFamily("low.Upward", "low.Library"), "order"))
-        .singleElement()
-        .asString()
-        .contains("low.Library needs no exception");
   }
 
   @Test
@@ -80,12 +71,6 @@ class RulesTest {
         """;
 
     assertThat(FamilyCode.comparisons(source, List.of("kafka", "program"))).hasSize(4);
-  }
-
-  private static ArchRule platformKnowsNoFamily(String... exceptions) {
-    return Rules.platformKnowsNoFamily(
-        resideInAPackage(FIXTURE + ".order.high"),
-        Stream.of(exceptions).map((FIXTURE + ".order.")::concat).collect(Collectors.toSet()));
   }
 
   @Test

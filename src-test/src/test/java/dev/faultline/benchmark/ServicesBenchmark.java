@@ -1,6 +1,7 @@
 package dev.faultline.benchmark;
 
 import dev.faultline.check.Verdict;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.file.ScenarioLoader;
@@ -89,7 +90,7 @@ public final class ServicesBenchmark {
 
   private static LongSupplier calls(Scenario scenario) {
     return () ->
-        run(scenario).readings().callGraph().orElseThrow().edges().stream()
+        CallGraphFigures.of(run(scenario).readings()).orElseThrow().edges().stream()
             .mapToLong(edge -> edge.calls().calls())
             .sum();
   }

@@ -1,7 +1,7 @@
 package dev.faultline.calibration;
 
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.history.Latencies;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
 import dev.faultline.simulation.RunResult;
 import java.util.Arrays;
 import java.util.List;
@@ -79,8 +79,7 @@ final class CallGraphFormulas {
             ARRIVALS * 1.4,
             0.02,
             run ->
-                run.readings()
-                    .callGraph()
+                CallGraphFigures.of(run.readings())
                     .orElseThrow()
                     .service("back")
                     .orElseThrow()
@@ -157,7 +156,7 @@ final class CallGraphFormulas {
             isExact ? most : (1 - Math.pow(failing, most)) / (1 - failing),
             isExact ? 0 : 0.02,
             run -> {
-              CallGraphFigures graph = run.readings().callGraph().orElseThrow();
+              CallGraphFigures graph = CallGraphFigures.of(run.readings()).orElseThrow();
               return (double) graph.service("level" + levels).orElseThrow().calls().attempts()
                   / (double) graph.service("level0").orElseThrow().calls().calls();
             }));

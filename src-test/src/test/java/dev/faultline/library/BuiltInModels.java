@@ -1,8 +1,8 @@
 package dev.faultline.library;
 
 import dev.faultline.scenario.Protocols;
-import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.external.ExternalProcessConfig;
 import java.util.List;
 
 /** The installed protocols that run without code of the user's. */

@@ -109,6 +109,12 @@ class WorkloadTimeoutTest {
   void theWarningNamesTheSystemsSettings() {
     assertThat(run(load(SLOW_READS)).timeoutWarning().orElseThrow().text())
         .contains("workload.timeout is 2 s,", "read_request_timeout (5 s)");
+    assertThat(
+            run(load(defaults("kafka"), "workload.timeout=1us"))
+                .timeoutWarning()
+                .orElseThrow()
+                .text())
+        .contains("delivery.timeout.ms (120 s)");
 
     assertThat(
             run(load(defaults("services"), "faults=[{ at: 5s, network: { latency: 20s } }]"))

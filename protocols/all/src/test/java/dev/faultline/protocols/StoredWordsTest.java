@@ -61,15 +61,15 @@ class StoredWordsTest {
   @DisplayName("a fact is known by its words of today and by earlier ones")
   void earlierWords(Fact fact, String today, String earlier) {
     assertThat(fact.describe()).isEqualTo(today);
-    assertThat(fact.isToldBy(today)).isTrue();
-    assertThat(fact.isToldBy(earlier)).isTrue();
-    assertThat(fact.isToldBy(earlier + "0")).isFalse();
+    assertThat(fact.isDescribedBy(today)).isTrue();
+    assertThat(fact.isDescribedBy(earlier)).isTrue();
+    assertThat(fact.isDescribedBy(earlier + "0")).isFalse();
   }
 
   @Test
   @DisplayName("a promise that tells of something is not one that tells of nothing")
   void whatAPromiseTells() {
     Fact promised = new PaxosFact.Promised("k1", BALLOT, Optional.of(new Proposal(BALLOT, "v1")));
-    assertThat(promised.isToldBy("promised ballot 2.n3 for k1")).isFalse();
+    assertThat(promised.isDescribedBy("promised ballot 2.n3 for k1")).isFalse();
   }
 }

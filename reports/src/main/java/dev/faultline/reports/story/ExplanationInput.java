@@ -94,7 +94,7 @@ public record ExplanationInput(
 
   /** Returns whether the system's hosts run containers. */
   public boolean hasPods() {
-    return result.readings().callGraph().isPresent();
+    return result.readings().hasContainers();
   }
 
   /** Pods are created during the run, so {@link #system} cannot list them. */

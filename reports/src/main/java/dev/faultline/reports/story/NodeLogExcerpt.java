@@ -4,7 +4,7 @@ import dev.faultline.check.Violation;
 import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.NodeLog;
 import dev.faultline.recording.NodeLog.Line;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;

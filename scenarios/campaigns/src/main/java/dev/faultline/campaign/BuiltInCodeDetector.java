@@ -1,7 +1,7 @@
 package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.CoreModules;
+import dev.faultline.simulation.loading.CoreModules;
 import dev.faultline.values.BuiltInCode;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.faultline.campaign;
 
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.ExternalProcessSupervisor;
-import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.Simulation;
+import dev.faultline.simulation.external.ExternalProcessSupervisor;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

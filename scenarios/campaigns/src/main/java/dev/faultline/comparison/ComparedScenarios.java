@@ -13,7 +13,7 @@ import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Overrides;
 import dev.faultline.scenario.tree.Place;
 import dev.faultline.scenario.tree.WordListFormatter;
-import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.external.ExternalProcessConfig;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;

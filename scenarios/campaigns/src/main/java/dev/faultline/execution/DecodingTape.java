@@ -4,7 +4,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.OperationListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import dev.faultline.trace.DecodedSegment;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.Fact;

@@ -1,8 +1,8 @@
 package dev.faultline.execution;
 
 import dev.faultline.metrics.TimeSinceFault;
-import dev.faultline.simulation.PluginLoader;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -18,7 +18,7 @@ import dev.faultline.scenario.budget.FaultBudgetPrecheck;
 import dev.faultline.scenario.budget.RestartTimingPrecheck;
 import dev.faultline.scenario.budget.TimeoutPrecheck;
 import dev.faultline.scenario.file.ScheduleOverrides;
-import dev.faultline.simulation.PlacedReplicaSets;
+import dev.faultline.simulation.precheck.PlacedReplicaSets;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;

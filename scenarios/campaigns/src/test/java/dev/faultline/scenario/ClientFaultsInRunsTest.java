@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.testkit.scenario.Scenarios;
 import org.junit.jupiter.api.DisplayName;
@@ -36,7 +37,7 @@ class ClientFaultsInRunsTest {
       assertThat(result.verdict()).as("seed %s: %s", seed, result).isEqualTo(Verdict.PASS);
       assertThat(result.history())
           .extracting(Operation::outcome)
-          .contains(new Outcome.Unknown<>(), new Outcome.Failed<>(Operation.CLIENT_DOWN));
+          .contains(new Outcome.Unknown<>(), UnsentReason.CLIENT_DOWN.outcome());
     }
   }
 }

@@ -36,7 +36,7 @@ import dev.faultline.output.support.CommandPlugin;
 import dev.faultline.output.support.ExitCode;
 import dev.faultline.scenario.SecretVariables;
 import dev.faultline.scenario.tree.SecretKeyDetector;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.faultline.scenario.file.SecretExtractor;
 import dev.faultline.scenario.file.SecretOverrideMasker;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.SecretKeyDetector;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import dev.faultline.sweep.Variation;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.output.support.CliEnvironment;
 import dev.faultline.scenario.Protocols;
-import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.loading.BuiltInProtocol;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;

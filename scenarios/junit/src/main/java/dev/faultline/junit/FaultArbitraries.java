@@ -107,7 +107,7 @@ final class FaultArbitraries {
     kinds.add(noise());
     kinds.add(messages());
     addClockAndDiskFaults(kinds);
-    return Arbitraries.oneOf(kinds).filter(kind -> budgets.bears(kind.effect()));
+    return Arbitraries.oneOf(kinds).filter(kind -> budgets.alwaysTolerates(kind.effect()));
   }
 
   private void addClockAndDiskFaults(List<Arbitrary<Kind>> kinds) {

@@ -9,7 +9,7 @@ import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.simulation.ByzantineFaultSupport;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.Protocol;
-import dev.faultline.simulation.StoppableServers;
+import dev.faultline.simulation.capability.StoppableServers;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.WorkloadSettings;

@@ -43,7 +43,7 @@ final class BugPreconditionCheck implements FactObserver, Validation {
   private boolean isNext(Fact fact, NodeId node) {
     String next = requiredFacts.get(reached);
     String start = node + " ";
-    return next.startsWith(start) && fact.isToldBy(next.substring(start.length()));
+    return next.startsWith(start) && fact.isDescribedBy(next.substring(start.length()));
   }
 
   @Override

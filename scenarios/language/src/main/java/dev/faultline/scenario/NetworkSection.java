@@ -16,7 +16,6 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
-import dev.faultline.values.RecordShape;
 import dev.faultline.values.Require;
 import dev.faultline.values.Share;
 import dev.faultline.values.WithoutKey;
@@ -103,6 +102,10 @@ public record NetworkSection(
 
   /** Returns a copy with these TCP settings, or without TCP. */
   public NetworkSection over(Optional<TcpSettings> connections) {
+    return over(connections, statesDatagrams);
+  }
+
+  private NetworkSection over(Optional<TcpSettings> connections, boolean datagrams) {
     return new NetworkSection(
         latency,
         loss,
@@ -123,7 +126,7 @@ public record NetworkSection(
         nodeBandwidth,
         connections,
         delays,
-        statesDatagrams);
+        datagrams);
   }
 
   /** Creates a network with one location and unlimited bandwidth. */
@@ -321,9 +324,7 @@ public record NetworkSection(
 
   /** Returns a copy that asks for datagrams, unless it has TCP. */
   public NetworkSection withStatedTransport() {
-    RecordShape shape = RecordShape.of(NetworkSection.class);
-
-    return (NetworkSection) shape.with(this, shape.size() - 1, true).orElseThrow();
+    return over(tcp, /* datagrams= */ true);
   }
 
   /** Returns this network, with TCP if the system needs it. */

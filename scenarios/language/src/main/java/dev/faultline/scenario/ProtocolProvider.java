@@ -2,10 +2,10 @@ package dev.faultline.scenario;
 
 import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
-import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.ClassPathAwareProtocol;
-import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.loading.BuiltInProtocol;
+import dev.faultline.simulation.loading.Extensible;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,12 +75,6 @@ final class ProtocolProvider {
 
   Class<?> type() {
     return type;
-  }
-
-  /** Returns whether the other protocol, which has the same name, takes this one's place. */
-  boolean yieldsTo(ProtocolProvider other) {
-    return builtIn().filter(BuiltInProtocol::isReplaceable).isPresent()
-        && other.builtIn().isEmpty();
   }
 
   List<Service> ownServices() {

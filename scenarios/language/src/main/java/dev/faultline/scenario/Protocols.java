@@ -7,9 +7,9 @@ import dev.faultline.service.Service;
 import dev.faultline.service.ServiceRegistry;
 import dev.faultline.simulation.ClassPathAwareProtocol;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.Extensible;
 import dev.faultline.simulation.GuardedProtocol;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.loading.Extensible;
 import dev.faultline.workload.WorkloadSettings;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -87,10 +87,8 @@ public final class Protocols {
   private static Protocols providedBy(List<ProtocolProvider> providers) {
     SortedMap<String, ProtocolProvider> byName = new TreeMap<>();
     for (ProtocolProvider provider : providers) {
-      ProtocolProvider other = byName.get(provider.name());
-      if (other == null || other.yieldsTo(provider)) {
-        byName.put(provider.name(), provider);
-      } else if (!provider.yieldsTo(other)) {
+      ProtocolProvider other = byName.putIfAbsent(provider.name(), provider);
+      if (other != null) {
         throw duplicateName("protocols", provider.name(), other.type(), provider.type());
       }
     }

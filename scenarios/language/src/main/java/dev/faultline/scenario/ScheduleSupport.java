@@ -2,10 +2,10 @@ package dev.faultline.scenario;
 
 import dev.faultline.scenario.fault.ContainerFaultDescriptor;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.OnDemandNodes;
 import dev.faultline.simulation.RequiredSimulatorFeatures;
 import dev.faultline.simulation.RunResourceProvider;
-import dev.faultline.simulation.SetUpPhase;
+import dev.faultline.simulation.capability.OnDemandNodes;
+import dev.faultline.simulation.capability.SetUpPhase;
 import java.util.Optional;
 import java.util.stream.Stream;
 

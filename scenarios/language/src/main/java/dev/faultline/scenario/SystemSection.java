@@ -2,7 +2,7 @@ package dev.faultline.scenario;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.scenario.form.ScenarioNodes;
-import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.external.ExternalProcessConfig;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.faultline.fault;
 
-import dev.faultline.callgraph.PodNames;
 import dev.faultline.node.Machine;
 import dev.faultline.node.SimulatedContainer;
 import dev.faultline.values.NodeId;

@@ -264,7 +264,7 @@ final class Effects {
     TrackedLinkFilter links = new TrackedLinkFilter(filters.links(cut, nodes));
     network.cut(links);
     return undo(
-        cause -> network.mend(links),
+        cause -> network.heal(links),
         links::skipped,
         FaultSideEffectDescriber.advice(cut, nodes, cluster));
   }

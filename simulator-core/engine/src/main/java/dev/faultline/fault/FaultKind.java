@@ -54,8 +54,8 @@ public enum FaultKind {
   }
 
   /**
-   * Returns the kind under which {@code fuzz.faults} lists this one, as campaigns never draw two
-   * kinds.
+   * Returns the kind that selects this one in {@code fuzz.faults}. That list has only the kinds
+   * that campaigns draw, and they draw neither {@code addPartitions} nor {@code partitionNemesis}.
    */
   public FaultKind listedAs() {
     return this == ADD_PARTITIONS ? ADD : injected();

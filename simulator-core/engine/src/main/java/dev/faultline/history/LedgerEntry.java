@@ -34,15 +34,15 @@ public record LedgerEntry(
           ? counted.operationClass()
           : OperationClass.SUCCEEDED;
     }
-    if (operation.outcome() instanceof Outcome.Failed<?>(String why)) {
-      return switch (why) {
-        case Operation.CLIENT_DOWN -> OperationClass.CLIENT_DIED;
-        case Operation.CLIENT_BUSY, Operation.WAITED_TOO_LONG, Operation.LOAD_ENDED ->
-            OperationClass.NEVER_STARTED;
-        default -> OperationClass.FAILED;
+    if (operation.unsent().isPresent()) {
+      return switch (operation.unsent().get()) {
+        case CLIENT_DOWN -> OperationClass.CLIENT_DIED;
+        case CLIENT_BUSY, WAITED_TOO_LONG, LOAD_ENDED -> OperationClass.NEVER_STARTED;
       };
     }
-    return OperationClass.TIMED_OUT;
+    return operation.outcome() instanceof Outcome.Failed<?>
+        ? OperationClass.FAILED
+        : OperationClass.TIMED_OUT;
   }
 
   /** Returns whether the operation counts as a success for availability. */

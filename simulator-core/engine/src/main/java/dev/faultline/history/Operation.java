@@ -16,6 +16,7 @@ import org.apiguardian.api.API;
  * @param intended when the workload wanted it to start (before waiting for the client to be free)
  * @param invoked when it started
  * @param completed when it ended or was given up; the end of the run for one still open
+ * @param unsent present if the workload failed the operation without passing it to the client
  */
 @API(status = API.Status.STABLE)
 public record Operation(
@@ -26,24 +27,21 @@ public record Operation(
     Outcome<?> outcome,
     long intended,
     long invoked,
-    long completed) {
-  /**
-   * The failure reason of an operation that timed out in its client's queue while the client was
-   * busy with successful operations.
-   */
-  public static final String CLIENT_BUSY = "its client was busy with operations that succeeded";
+    long completed,
+    Optional<UnsentReason> unsent) {
 
-  /** The failure reason if a fault had stopped the client. */
-  public static final String CLIENT_DOWN = "the client is down";
-
-  /**
-   * The failure reason of an operation that timed out in its client's queue, behind an operation
-   * that did not succeed.
-   */
-  public static final String WAITED_TOO_LONG = "it waited longer than its time limit";
-
-  /** The failure reason if the operation was still queued when the load ended. */
-  public static final String LOAD_ENDED = "it still waited for its client when the load ended";
+  /** Creates an operation that its client sent. */
+  public Operation(
+      long id,
+      NodeId client,
+      long process,
+      Record operation,
+      Outcome<?> outcome,
+      long intended,
+      long invoked,
+      long completed) {
+    this(id, client, process, operation, outcome, intended, invoked, completed, Optional.empty());
+  }
 
   /** Returns whether the system performed the operation; a refusal is not a success. */
   public boolean succeeded() {
@@ -57,10 +55,23 @@ public record Operation(
         : Optional.empty();
   }
 
-  /** Returns whether the operation was never sent, because its client was busy or down. */
-  public boolean isClientsOwn() {
-    return isClientBusy()
-        || (outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_DOWN));
+  /** Returns a copy that failed, for this reason, without being passed to its client. */
+  public Operation asUnsent(UnsentReason reason) {
+    return new Operation(
+        id,
+        client,
+        process,
+        operation,
+        reason.outcome(),
+        intended,
+        invoked,
+        completed,
+        Optional.of(reason));
+  }
+
+  /** Returns whether the operation was never sent, for this reason. */
+  public boolean isUnsent(UnsentReason reason) {
+    return unsent.isPresent() && unsent.get() == reason;
   }
 
   /**
@@ -68,6 +79,6 @@ public record Operation(
    * which all succeeded. Then there are too few clients, or the system is too slow for the load.
    */
   public boolean isClientBusy() {
-    return outcome instanceof Outcome.Failed<?>(String why) && why.equals(CLIENT_BUSY);
+    return isUnsent(UnsentReason.CLIENT_BUSY);
   }
 }

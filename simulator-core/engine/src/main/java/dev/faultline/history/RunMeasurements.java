@@ -1,6 +1,5 @@
 package dev.faultline.history;
 
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.Measurements;
 import dev.faultline.work.Period;
@@ -23,8 +22,7 @@ import java.util.TreeMap;
  * @param kinds what the service calls each kind of operation, by the name of its class
  * @param idleBandwidth whether the network has a bandwidth limit that applied to no message
  * @param ledger what is needed beside the history to classify its operations
- * @param callGraph the figures of each service and edge, if the system consists of services; runs
- *     pass them in {@code figures}
+ * @param hasContainers whether the servers are hosts that run containers
  * @param figures what the run's collectors measured, and what else a result has no component for;
  *     internal
  * @param typeCounts those of the facts and messages that gates name
@@ -39,7 +37,7 @@ public record RunMeasurements(
     SortedMap<String, String> kinds,
     boolean idleBandwidth,
     LedgerContext ledger,
-    Optional<CallGraphFigures> callGraph,
+    boolean hasContainers,
     TypeCounts typeCounts,
     Optional<LazyMeasurements> figures) {
 
@@ -73,15 +71,9 @@ public record RunMeasurements(
         new TreeMap<>(),
         false,
         LedgerContext.none(),
-        Optional.empty(),
+        /* hasContainers= */ false,
         TypeCounts.NONE,
         Optional.empty());
-  }
-
-  /** Returns the figures of each service and edge, if the system consists of services. */
-  @Override
-  public Optional<CallGraphFigures> callGraph() {
-    return callGraph.or(() -> figures.flatMap(all -> all.details(CallGraphFigures.class)));
   }
 
   /**

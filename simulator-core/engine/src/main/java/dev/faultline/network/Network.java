@@ -698,13 +698,13 @@ public final class Network implements Receiver {
     }
   }
 
-  /** Cuts links until {@link #mend} is called with the same filter. Cuts may overlap. */
+  /** Cuts links until {@link #heal} is called with the same filter. Cuts may overlap. */
   public void cut(LinkFilter links) {
     blocked.cut(links);
     obstructionsChanged();
   }
 
-  public void mend(LinkFilter links) {
+  public void heal(LinkFilter links) {
     blocked.heal(links);
     obstructionsChanged();
   }
@@ -736,7 +736,7 @@ public final class Network implements Receiver {
   }
 
   /**
-   * Narrows all current cuts and clogs to the given links, and makes them permanent: {@link #mend}
+   * Narrows all current cuts and clogs to the given links, and makes them permanent: {@link #heal}
    * and {@link #unclog} no longer end them. Messages held on other links are released.
    */
   public void keep(LinkFilter links) {

@@ -28,7 +28,7 @@ public interface Fact {
    * Returns whether a text describes this fact. Stored failures keep facts as text, so a fact whose
    * {@link #describe} has changed must override this method to accept the old wording too.
    */
-  default boolean isToldBy(String words) {
+  default boolean isDescribedBy(String words) {
     return words.equals(describe());
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.RunMeasurements;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.PlannedOperation;
 import java.util.ArrayList;
@@ -90,16 +91,13 @@ public record ClientLoad(
     }
     for (Operation operation : history) {
       Client client = clients.get(operation.client());
-      if (client != null && operation.intended() < until && !wasLeftQueued(operation)) {
+      if (client != null
+          && operation.intended() < until
+          && !operation.isUnsent(UnsentReason.LOAD_ENDED)) {
         client.add(operation, until);
       }
     }
     return of(List.copyOf(clients.values()), count * NANOS_PER_SECOND / Math.max(1, until), until);
-  }
-
-  private static boolean wasLeftQueued(Operation operation) {
-    return operation.outcome() instanceof Outcome.Failed<?>(String why)
-        && why.equals(Operation.LOAD_ENDED);
   }
 
   /** Like {@link #of(List, List, long)}, but computed once for the run of these readings. */

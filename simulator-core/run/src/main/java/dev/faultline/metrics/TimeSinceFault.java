@@ -36,7 +36,7 @@ public record TimeSinceFault(Kind kind, long nanos) {
     }
   }
 
-  static TimeSinceFault took(long nanos) {
+  public static TimeSinceFault took(long nanos) {
     return new TimeSinceFault(Kind.MEASURED, nanos);
   }
 

@@ -7,6 +7,7 @@ import dev.faultline.engine.Engine;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Machine;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.trace.TypeName;
 import dev.faultline.workload.Client;
 import dev.faultline.workload.Workload;

@@ -1,6 +1,7 @@
 package dev.faultline.simulation;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;

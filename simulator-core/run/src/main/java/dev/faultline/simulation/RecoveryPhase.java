@@ -7,6 +7,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.node.Machine;
 import dev.faultline.service.ConvergenceValidation;
+import dev.faultline.simulation.capability.ScriptedRecovery;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.FinalOperations;
 import dev.faultline.workload.Workload;

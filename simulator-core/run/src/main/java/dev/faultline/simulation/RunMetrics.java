@@ -304,7 +304,7 @@ final class RunMetrics {
                 : Optional.of(totals.breakdown(end, faults, List.of())),
             closedLoops,
             saturation(cluster)),
-        Optional.empty(),
+        OrchestrationSpec.of(system).isPresent(),
         typeCounter.map(TypeCounter::counts).orElse(TypeCounts.NONE),
         Optional.of(measurements));
   }

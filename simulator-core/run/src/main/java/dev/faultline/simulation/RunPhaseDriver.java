@@ -13,6 +13,7 @@ import dev.faultline.metrics.ClientStatistics;
 import dev.faultline.metrics.ServiceLevelGates;
 import dev.faultline.schedule.ScheduleRunner;
 import dev.faultline.service.ConvergenceValidation;
+import dev.faultline.simulation.capability.ObservedByClients;
 import dev.faultline.workload.PlannedOperation;
 import dev.faultline.workload.Workload;
 import java.util.ArrayList;

@@ -1,12 +1,10 @@
 package dev.faultline.simulation;
 
-import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.fault.FaultAction;
-import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.fault.IdleFault;
 import dev.faultline.figures.Measurements;
@@ -22,7 +20,6 @@ import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.GaugeSummary;
 import dev.faultline.metrics.ImpactReport;
 import dev.faultline.metrics.Latency;
-import dev.faultline.metrics.PagingReport;
 import dev.faultline.workload.PlannedOperation;
 import java.util.List;
 import java.util.Optional;
@@ -143,24 +140,6 @@ public record RunResult(
   /** Returns what the system's own collectors measured. */
   public Measurements measurements() {
     return readings.measurements();
-  }
-
-  /** Returns the pods that were on the hosts which a fault stopped, paused, slowed or drained. */
-  public List<ClusterLog.Binding> podsHit(FaultSpan fault) {
-    boolean actsOnHosts =
-        fault.kind().haltsNodes()
-            || fault.kind() == FaultKind.SLOW
-            || fault.kind() == FaultKind.DRAIN;
-    return readings()
-        .callGraph()
-        .filter(figures -> actsOnHosts && fault.skipped().isEmpty())
-        .map(figures -> figures.cluster().podsOn(fault.nodes(), fault.from()))
-        .orElse(List.of());
-  }
-
-  /** Matches the pages with the faults; empty if the system has no monitoring. */
-  public Optional<PagingReport> paging() {
-    return PagingReport.of(ending());
   }
 
   /** Returns the run as its checks saw it. */

@@ -13,6 +13,7 @@ import dev.faultline.network.Network;
 import dev.faultline.node.Machine;
 import dev.faultline.node.World;
 import dev.faultline.schedule.ScheduleRunner;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.trace.Fact;
 import dev.faultline.trace.Recorder;
 import dev.faultline.values.Durations;

@@ -6,6 +6,7 @@ import dev.faultline.engine.Receiver;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationListener;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.node.Machine;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.servicelevel.OperationLabels;
@@ -141,7 +142,7 @@ final class ClientDriver {
     @Override
     public void accept(Outcome<Object> outcome) {
       if (isOpen) {
-        complete(this, outcome);
+        complete(this, ended(outcome));
       }
     }
 
@@ -152,6 +153,10 @@ final class ClientDriver {
     Operation ended(Outcome<?> outcome) {
       return new Operation(
           id, machine.id(), process, due.operation(), outcome, due.time(), invoked, engine.now());
+    }
+
+    Operation unsent(UnsentReason reason) {
+      return ended(new Outcome.Unknown<>()).asUnsent(reason);
     }
   }
 
@@ -272,7 +277,7 @@ final class ClientDriver {
   private void start(Scheduled due, Event event) {
     OpenOperation begun = new OpenOperation(due);
     if (!machine.isUp()) {
-      complete(begun, new Outcome.Failed<>(Operation.CLIENT_DOWN));
+      complete(begun, begun.unsent(UnsentReason.CLIENT_DOWN));
       return;
     }
     link(begun);
@@ -292,11 +297,11 @@ final class ClientDriver {
     Scheduled first = queue.peek();
     while (first != null && first != probe && first.time() + timeout < engine.now()) {
       OpenOperation expired = new OpenOperation(queue.remove());
-      Operation ended = expired.ended(new Outcome.Failed<>(Operation.WAITED_TOO_LONG));
-      recorder.add(engine.now(), ended);
+      Operation ended = expired.unsent(UnsentReason.WAITED_TOO_LONG);
+      OperationFingerprint.add(recorder, ended);
       if (lastFailureTime < first.time()) {
         // The fingerprint has the general reason, and the history the specific one.
-        ended = expired.ended(new Outcome.Failed<>(Operation.CLIENT_BUSY));
+        ended = ended.asUnsent(UnsentReason.CLIENT_BUSY);
       }
       if (clientDied) {
         ledger.endWithClient(ended, false, expired.labels);
@@ -308,8 +313,10 @@ final class ClientDriver {
     }
   }
 
-  private void complete(OpenOperation operation, Outcome<?> outcome) {
-    last = close(operation, outcome, false);
+  private void complete(OpenOperation operation, Operation ended) {
+    Outcome<?> outcome = ended.outcome();
+    close(operation, ended, false);
+    last = ended;
     TraceListener tape = recorder.tape();
     if (tape != null && !isDownAfterCrash()) {
       tape.ended(recorder.current(), operation.id);
@@ -355,11 +362,10 @@ final class ClientDriver {
     return capacity.most() == 1 ? 0 : 1;
   }
 
-  private Operation close(OpenOperation operation, Outcome<?> outcome, boolean isCutOff) {
-    Operation ended = operation.ended(outcome);
+  private void close(OpenOperation operation, Operation ended, boolean isCutOff) {
     if (isDownAfterCrash()) {
       ledger.endAtCrash(ended, operation.isOpen, operation.labels);
-    } else if (outcome instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
+    } else if (ended.outcome() instanceof Outcome.Unknown<?> && operation.hasLostItsClient()) {
       ledger.endWithClient(ended, operation.isOpen, operation.labels);
     } else if (isCutOff) {
       ledger.cutOff(ended, operation.labels, engine.now() - operation.due.time());
@@ -369,11 +375,10 @@ final class ClientDriver {
     if (operation.isOpen) {
       unlink(operation);
     }
-    recorder.add(engine.now(), ended);
+    OperationFingerprint.add(recorder, ended);
     if (recorder.tape() instanceof OperationListener listener) {
       listener.closed(ended);
     }
-    return ended;
   }
 
   private void link(OpenOperation begun) {
@@ -414,7 +419,7 @@ final class ClientDriver {
 
   private void onTimeout(Event event) {
     while (oldest != null && oldest.deadline <= engine.now()) {
-      complete(oldest, new Outcome.Unknown<>());
+      complete(oldest, oldest.ended(new Outcome.Unknown<>()));
     }
     if (oldest == null) {
       timeoutEvent = null;
@@ -440,7 +445,7 @@ final class ClientDriver {
   /** Ends the open operations with an unknown outcome. */
   void abandon() {
     while (oldest != null) {
-      complete(oldest, new Outcome.Unknown<>());
+      complete(oldest, oldest.ended(new Outcome.Unknown<>()));
     }
   }
 
@@ -450,7 +455,8 @@ final class ClientDriver {
     hasCrashed = true;
     abandon();
     while (!queue.isEmpty()) {
-      complete(new OpenOperation(queue.remove()), new Outcome.Failed<>(Operation.CLIENT_DOWN));
+      OpenOperation queued = new OpenOperation(queue.remove());
+      complete(queued, queued.unsent(UnsentReason.CLIENT_DOWN));
     }
   }
 
@@ -576,7 +582,7 @@ final class ClientDriver {
   void end() {
     dropQueue();
     while (oldest != null) {
-      close(oldest, new Outcome.Unknown<>(), true);
+      close(oldest, oldest.ended(new Outcome.Unknown<>()), true);
     }
     unstarted.forEach(this::recordUnstarted);
     unstarted.clear();
@@ -591,9 +597,18 @@ final class ClientDriver {
     long time = dropped.droppedAt();
     long process = processes.acquire();
     long id = ledger.begin(machine.id(), process, due.operation(), due.time(), time);
-    Outcome<?> outcome = new Outcome.Failed<>(Operation.LOAD_ENDED);
+    UnsentReason reason = UnsentReason.LOAD_ENDED;
     Operation ended =
-        new Operation(id, machine.id(), process, due.operation(), outcome, due.time(), time, time);
+        new Operation(
+            id,
+            machine.id(),
+            process,
+            due.operation(),
+            reason.outcome(),
+            due.time(),
+            time,
+            time,
+            Optional.of(reason));
     if (dropped.clientDied()) {
       ledger.endWithClient(ended, false, new OperationLabels());
     } else {

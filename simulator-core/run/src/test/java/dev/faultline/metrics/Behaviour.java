@@ -2,9 +2,9 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.BusinessOutcome;
 import dev.faultline.history.Counted;
-import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.trace.Detection;
 import dev.faultline.trace.Effectuation;
 import dev.faultline.trace.Fact;
@@ -25,19 +25,27 @@ sealed interface Behaviour {
 
   /** The operations of a period end in this way, after a time that depends on their own. */
   record Answers(
-      LongPredicate when, Outcome<?> outcome, OperationClass type, LongUnaryOperator takes)
+      LongPredicate when,
+      Outcome<?> outcome,
+      OperationClass type,
+      LongUnaryOperator takes,
+      Optional<UnsentReason> unsent)
       implements Behaviour {
+    Answers(LongPredicate when, Outcome<?> outcome, OperationClass type, LongUnaryOperator takes) {
+      this(when, outcome, type, takes, Optional.empty());
+    }
+
     /** Keeps only the operations at the multiples of a time. */
     Answers every(long period) {
       return where(time -> time % period == 0);
     }
 
     Answers where(LongPredicate condition) {
-      return new Answers(when.and(condition), outcome, type, takes);
+      return new Answers(when.and(condition), outcome, type, takes, unsent);
     }
 
     Answers after(long latency) {
-      return new Answers(when, outcome, type, time -> latency);
+      return new Answers(when, outcome, type, time -> latency, unsent);
     }
   }
 
@@ -82,13 +90,16 @@ sealed interface Behaviour {
   }
 
   static Answers neverStarting(long from, long to) {
-    return answering(
-        from, to, new Outcome.Failed<>(Operation.CLIENT_BUSY), OperationClass.NEVER_STARTED);
+    return notSending(from, to, UnsentReason.CLIENT_BUSY, OperationClass.NEVER_STARTED);
   }
 
   static Answers clientDown(long from, long to) {
-    return answering(
-        from, to, new Outcome.Failed<>(Operation.CLIENT_DOWN), OperationClass.CLIENT_DIED);
+    return notSending(from, to, UnsentReason.CLIENT_DOWN, OperationClass.CLIENT_DIED);
+  }
+
+  private static Answers notSending(long from, long to, UnsentReason reason, OperationClass type) {
+    Answers sent = answering(from, to, reason.outcome(), type);
+    return new Answers(sent.when(), sent.outcome(), type, sent.takes(), Optional.of(reason));
   }
 
   static Answers taking(long from, long to, long latency) {

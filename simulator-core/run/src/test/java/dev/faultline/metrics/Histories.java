@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,9 @@ final class Histories {
 
   /** Never started, because its client was busy with others that succeeded. */
   Histories busy(long intended, long completed) {
-    return add(intended, completed, completed, new Outcome.Failed<>(Operation.CLIENT_BUSY));
+    add(intended, completed, completed, new Outcome.Unknown<>());
+    operations.add(operations.removeLast().asUnsent(UnsentReason.CLIENT_BUSY));
+    return this;
   }
 
   Histories unknown(long intended, long completed) {

@@ -227,7 +227,7 @@ final class ScriptedRun {
             new TreeMap<>(),
             false,
             ledger,
-            Optional.empty(),
+            false,
             typeCounts,
             Optional.of(figures));
     List<Operation> history = entries.stream().map(LedgerEntry::operation).toList();
@@ -283,7 +283,8 @@ final class ScriptedRun {
                 isCutOff ? new Outcome.Unknown<>() : answer.outcome(),
                 millis(time),
                 millis(time),
-                millis(Math.min(end(), time + takes)));
+                millis(Math.min(end(), time + takes)),
+                isCutOff ? Optional.empty() : answer.unsent());
         entries.add(
             isCutOff
                 ? new LedgerEntry(

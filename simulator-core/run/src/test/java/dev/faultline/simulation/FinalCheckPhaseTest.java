@@ -13,6 +13,7 @@ import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.node.Context;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Rate;
 import dev.faultline.workload.Client;

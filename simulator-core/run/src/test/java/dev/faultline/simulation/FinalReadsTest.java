@@ -12,6 +12,7 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.service.KvOperation;
 import dev.faultline.service.KvResult;
+import dev.faultline.simulation.capability.ScriptedRecovery;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.FinalOperations;
 import dev.faultline.workload.PlannedOperation;

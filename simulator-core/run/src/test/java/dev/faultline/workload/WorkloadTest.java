@@ -11,6 +11,7 @@ import dev.faultline.fixtures.Stage;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.node.Context;
 import dev.faultline.random.KeyedRandom;
 import dev.faultline.service.KvOperation;
@@ -32,6 +33,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What clients are asked to do, when, and what becomes of it. */
 class WorkloadTest {
@@ -361,6 +364,22 @@ class WorkloadTest {
     assertThat(history).extracting(Operation::process).containsExactly(0L, 1L, 1L);
   }
 
+  @ParameterizedTest
+  @EnumSource(UnsentReason.class)
+  void aClientsFailureIsAFailureWhateverItsText(UnsentReason reason) {
+    String text = ((Outcome.Failed<?>) reason.outcome()).why();
+
+    RunResult result =
+        run(
+            new Runs().workload(load(1, 0, 100)).operations(List.of(put(10, "c1", "a"))),
+            1,
+            after(1, new Outcome.Failed<>(text)));
+
+    assertThat(result.traffic().classes().of(OperationClass.FAILED)).isEqualTo(1);
+    assertThat(result.availability().due()).isEqualTo(1);
+    assertThat(result.clientBusy()).isZero();
+  }
+
   @Test
   @DisplayName("what is open at the end is unknown, and what still waits is accounted for")
   void atTheEnd() {
@@ -372,7 +391,7 @@ class WorkloadTest {
     List<Operation> history = result.history();
     assertThat(history)
         .extracting(Operation::outcome)
-        .containsExactly(new Outcome.Unknown<>(), new Outcome.Failed<>(Operation.LOAD_ENDED));
+        .containsExactly(new Outcome.Unknown<>(), UnsentReason.LOAD_ENDED.outcome());
     assertThat(result.traffic().classes().of(OperationClass.OPEN_AT_END)).isEqualTo(2);
     assertThat(result.availability().due()).isEqualTo(2);
     assertThat(result.operations()).hasSize(2);

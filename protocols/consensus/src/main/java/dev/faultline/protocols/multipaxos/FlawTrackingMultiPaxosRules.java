@@ -1,6 +1,6 @@
 package dev.faultline.protocols.multipaxos;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import java.util.NavigableMap;
 
 /** The correct Multi-Paxos rules, instrumented to report each flaw that would change a decision. */

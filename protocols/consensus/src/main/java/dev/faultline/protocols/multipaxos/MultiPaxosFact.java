@@ -34,7 +34,7 @@ public sealed interface MultiPaxosFact extends Fact {
 
     /** Also matches the text that earlier Faultline builds stored, which omitted a blank disk. */
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || (promised.round() == 0 && words.equals("started"));
     }
   }

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.paxos;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.DurationRange;
 import dev.faultline.values.NodeId;
 import java.util.Optional;

@@ -55,7 +55,7 @@ public sealed interface PaxosFact extends Fact {
 
     /** Also matches the text that earlier Faultline builds stored, without "accepted nothing". */
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || (accepted.isEmpty() && words.equals(describe("")));
     }
 
@@ -86,7 +86,7 @@ public sealed interface PaxosFact extends Fact {
 
     /** Also matches the text that earlier Faultline builds stored, with the paper's "issued". */
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("issued " + key + " = " + proposal);
     }
   }

@@ -4,7 +4,7 @@ import dev.faultline.protocols.replicated.FlawTrackingLeaseRules;
 import dev.faultline.protocols.replicated.FlawTrackingSessionRules;
 import dev.faultline.protocols.replicated.LeaseRules;
 import dev.faultline.protocols.replicated.SessionRules;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.Collection;

@@ -68,7 +68,7 @@ public interface RaftDiagnosticFact extends Fact {
 
     /** Also matches the shorter text that earlier Faultline builds stored. */
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       String earlier = "as leader of term " + term + " had no entry " + nextIndex;
       return words.equals(describe()) || words.equals(earlier + " for " + follower);
     }

@@ -25,7 +25,7 @@ public sealed interface RaftFact extends Fact {
 
     /** Also matches the text that earlier Faultline builds stored, without "voted for nobody". */
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || (votedFor.isEmpty() && words.equals(describe("")));
     }
 

@@ -3,7 +3,7 @@ package dev.faultline.protocols.multipaxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.multipaxos.flawed.MultiPaxosFlaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

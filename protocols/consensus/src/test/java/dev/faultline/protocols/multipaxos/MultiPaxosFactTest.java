@@ -74,14 +74,14 @@ class MultiPaxosFactTest {
   @MethodSource("facts")
   void namesItsValuesAndRecognizesOnlyItsOwnDescription(Fact fact, String pattern) {
     assertThat(fact.describe()).containsPattern(pattern);
-    assertThat(fact.isToldBy(fact.describe())).isTrue();
-    assertThat(fact.isToldBy("did something else")).isFalse();
+    assertThat(fact.isDescribedBy(fact.describe())).isTrue();
+    assertThat(fact.isDescribedBy("did something else")).isFalse();
   }
 
   @Test
   void recognizesTheDescriptionsInEarlierRecordings() {
-    assertThat(new Recovered(7, Ballot.NONE, 0, 0, 0).isToldBy("started")).isTrue();
-    assertThat(new Recovered(7, BALLOT, 0, 0, 0).isToldBy("started")).isFalse();
+    assertThat(new Recovered(7, Ballot.NONE, 0, 0, 0).isDescribedBy("started")).isTrue();
+    assertThat(new Recovered(7, BALLOT, 0, 0, 0).isDescribedBy("started")).isFalse();
   }
 
   @Test

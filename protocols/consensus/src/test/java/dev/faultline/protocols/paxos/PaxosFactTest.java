@@ -43,16 +43,16 @@ class PaxosFactTest {
   @MethodSource("facts")
   void namesItsValuesAndRecognizesOnlyItsOwnDescription(Fact fact, String pattern) {
     assertThat(fact.describe()).containsPattern(pattern);
-    assertThat(fact.isToldBy(fact.describe())).isTrue();
-    assertThat(fact.isToldBy("did something else")).isFalse();
+    assertThat(fact.isDescribedBy(fact.describe())).isTrue();
+    assertThat(fact.isDescribedBy("did something else")).isFalse();
   }
 
   @Test
   void recognizesTheDescriptionsInEarlierRecordings() {
     String promised = "promised ballot 3.n2 for k";
-    assertThat(new Promised("k", BALLOT, Optional.empty()).isToldBy(promised)).isTrue();
-    assertThat(new Promised("k", BALLOT, Optional.of(PROPOSAL)).isToldBy(promised)).isFalse();
-    assertThat(new Issued("k", PROPOSAL).isToldBy("issued k = x in ballot 3.n2")).isTrue();
+    assertThat(new Promised("k", BALLOT, Optional.empty()).isDescribedBy(promised)).isTrue();
+    assertThat(new Promised("k", BALLOT, Optional.of(PROPOSAL)).isDescribedBy(promised)).isFalse();
+    assertThat(new Issued("k", PROPOSAL).isDescribedBy("issued k = x in ballot 3.n2")).isTrue();
   }
 
   @Test

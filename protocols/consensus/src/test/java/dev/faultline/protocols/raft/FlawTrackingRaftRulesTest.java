@@ -5,7 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.protocols.raft.flawed.RaftFlaw;
 import dev.faultline.protocols.replicated.Configuration;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import dev.faultline.testkit.FakeDisk;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;

@@ -99,15 +99,17 @@ class RaftFactTest {
   @MethodSource("facts")
   void namesItsValuesAndRecognizesOnlyItsOwnDescription(Fact fact, String pattern) {
     assertThat(fact.describe()).containsPattern(pattern);
-    assertThat(fact.isToldBy(fact.describe())).isTrue();
-    assertThat(fact.isToldBy("did something else")).isFalse();
+    assertThat(fact.isDescribedBy(fact.describe())).isTrue();
+    assertThat(fact.isDescribedBy("did something else")).isFalse();
   }
 
   @Test
   void recognizesTheDescriptionsInEarlierRecordings() {
-    assertThat(new Recovered(3, Optional.empty(), 0, 0).isToldBy("started in term 3")).isTrue();
-    assertThat(new Recovered(3, Optional.of(N2), 0, 0).isToldBy("started in term 3")).isFalse();
-    assertThat(new LeftBehind(3, N2, 5).isToldBy("as leader of term 3 had no entry 5 for n2"))
+    assertThat(new Recovered(3, Optional.empty(), 0, 0).isDescribedBy("started in term 3"))
+        .isTrue();
+    assertThat(new Recovered(3, Optional.of(N2), 0, 0).isDescribedBy("started in term 3"))
+        .isFalse();
+    assertThat(new LeftBehind(3, N2, 5).isDescribedBy("as leader of term 3 had no entry 5 for n2"))
         .isTrue();
   }
 }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.controller;
 
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code controller}, which replace the fencing check. */
 public enum ControllerFlaw implements KnownFlaw<Fence> {

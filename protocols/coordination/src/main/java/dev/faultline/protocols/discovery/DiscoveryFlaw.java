@@ -2,7 +2,7 @@ package dev.faultline.protocols.discovery;
 
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code discovery}, by id. */
 public enum DiscoveryFlaw implements KnownFlaw<CoordinationRules> {

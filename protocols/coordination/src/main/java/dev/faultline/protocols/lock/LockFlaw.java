@@ -2,7 +2,7 @@ package dev.faultline.protocols.lock;
 
 import dev.faultline.protocols.exclusion.Fence;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code lock}, by id. */
 public enum LockFlaw implements KnownFlaw<LockRules> {

@@ -2,7 +2,7 @@ package dev.faultline.protocols.timedlock;
 
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.timedlock.TimedLockDeployment.LockStorage;
-import dev.faultline.simulation.BuiltInProtocol;
+import dev.faultline.simulation.loading.BuiltInProtocol;
 
 /** The protocol {@code redlock}: expiring keys on a majority of independent servers. */
 @BuiltInProtocol("redlock")

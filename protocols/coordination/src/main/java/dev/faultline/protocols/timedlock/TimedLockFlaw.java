@@ -3,7 +3,7 @@ package dev.faultline.protocols.timedlock;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.exclusion.Tenure;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.time.Duration;
 
 /** The injectable bugs of the protocols {@code redlock} and {@code file-lock}, by id. */

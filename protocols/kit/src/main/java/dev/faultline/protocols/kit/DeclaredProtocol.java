@@ -1,10 +1,10 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.FlawedVariants;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.flaw.FlawedVariants;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

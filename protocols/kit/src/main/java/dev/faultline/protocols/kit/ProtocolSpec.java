@@ -1,9 +1,9 @@
 package dev.faultline.protocols.kit;
 
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

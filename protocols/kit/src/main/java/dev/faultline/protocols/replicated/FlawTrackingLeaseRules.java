@@ -1,6 +1,6 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.replicated;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 
 /** The correct session rules, which also report each flaw that would have decided differently. */
 public final class FlawTrackingSessionRules extends SessionRules {

@@ -2,7 +2,7 @@ package dev.faultline.protocols.replicated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.Drift;
 import java.time.Duration;
 import java.util.ArrayList;

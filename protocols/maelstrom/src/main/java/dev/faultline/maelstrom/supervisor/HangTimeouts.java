@@ -1,7 +1,7 @@
 package dev.faultline.maelstrom.supervisor;
 
-import dev.faultline.simulation.ExternalProcessSupervisor;
-import dev.faultline.simulation.FallbackHangTimeout;
+import dev.faultline.simulation.external.ExternalProcessSupervisor;
+import dev.faultline.simulation.external.FallbackHangTimeout;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -11,7 +11,7 @@ import dev.faultline.maelstrom.process.ProcessOutput;
 import dev.faultline.maelstrom.process.ProcessRequest;
 import dev.faultline.maelstrom.process.ProcessResponse;
 import dev.faultline.node.SimulatorFailureException;
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -7,12 +7,12 @@ import dev.faultline.maelstrom.supervisor.PtraceLauncher;
 import dev.faultline.maelstrom.workload.MaelstromWorkload;
 import dev.faultline.maelstrom.workload.WorkloadOptions;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.BuiltInProtocol;
 import dev.faultline.simulation.Deployment;
 import dev.faultline.simulation.InactiveSetting;
 import dev.faultline.simulation.Protocol;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Tier;
+import dev.faultline.simulation.loading.BuiltInProtocol;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.RecordShape;
 import java.util.Comparator;
@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The protocol {@code maelstrom}. */
-@BuiltInProtocol(value = MaelstromProtocol.NAME, isReplaceable = true)
+@BuiltInProtocol(MaelstromProtocol.NAME)
 public final class MaelstromProtocol implements Protocol<MaelstromConfig> {
   public static final String NAME = MaelstromWorkload.PROTOCOL;
 

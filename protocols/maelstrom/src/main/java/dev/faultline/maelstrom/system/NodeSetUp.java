@@ -9,7 +9,7 @@ import dev.faultline.maelstrom.workload.SetUpRequest;
 import dev.faultline.node.Context;
 import dev.faultline.node.NodeFailureException;
 import dev.faultline.node.Timer;
-import dev.faultline.simulation.SetUpPhase;
+import dev.faultline.simulation.capability.SetUpPhase;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;

@@ -2,7 +2,7 @@ package dev.faultline.maelstrom.system;
 
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
-import dev.faultline.simulation.SetUpPhase.SetUpCompleted;
+import dev.faultline.simulation.capability.SetUpPhase.SetUpCompleted;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;

@@ -5,7 +5,6 @@ import dev.faultline.check.Model;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.MetricCollector;
 import dev.faultline.history.Operation;
-import dev.faultline.history.Outcome;
 import dev.faultline.metrics.HistoryMetricCollector;
 import dev.faultline.service.DefaultLoad;
 import dev.faultline.service.DefaultTimeout;
@@ -153,8 +152,6 @@ public interface MaelstromWorkload
 
   /** Returns whether an operation left its client's queue. Maelstrom's histories have no others. */
   static boolean wasInvoked(Operation operation) {
-    return !operation.isClientsOwn()
-        && !(operation.outcome() instanceof Outcome.Failed<?>(String why)
-            && (why.equals(Operation.WAITED_TOO_LONG) || why.equals(Operation.LOAD_ENDED)));
+    return operation.unsent().isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.maelstrom.workload.counter.CounterOperation.Add;
 import dev.faultline.maelstrom.workload.counter.CounterOperation.Read;
 import dev.faultline.maelstrom.workload.counter.PositiveNegativeCounterWorkload;
@@ -45,7 +46,12 @@ class CommonChecksTest {
 
   @Test
   void aKindThatWasNeverSentNeedsNoSuccess() {
-    assertThat(stats(new Outcome.Failed<>(Operation.LOAD_ENDED))).isEqualTo(Verdict.PASS);
+    List<Operation> sent = addThenRead(new Outcome.Unknown<>()).history();
+    Ending ending =
+        new Ending(
+            List.of(sent.get(0), sent.get(1).asUnsent(UnsentReason.LOAD_ENDED)), 10, 10, 0, 0);
+
+    assertThat(new OperationStatsCheck(COUNTER).judge(ending).verdict()).isEqualTo(Verdict.PASS);
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.faultline.program.config;
 
 import dev.faultline.fault.Target;
-import dev.faultline.simulation.LogLineFactExtractor;
+import dev.faultline.simulation.external.LogLineFactExtractor;
 import dev.faultline.values.NodeId;
 import java.util.Collections;
 import java.util.HashMap;

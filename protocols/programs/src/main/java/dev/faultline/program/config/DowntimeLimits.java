@@ -8,7 +8,7 @@ import dev.faultline.simulation.PlannedFaults;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.simulation.RunSettings;
-import dev.faultline.simulation.StoppableServers;
+import dev.faultline.simulation.capability.StoppableServers;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;

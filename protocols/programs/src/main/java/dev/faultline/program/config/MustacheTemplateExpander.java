@@ -3,7 +3,7 @@ package dev.faultline.program.config;
 import com.samskivert.mustache.Mustache;
 import com.samskivert.mustache.MustacheException;
 import dev.faultline.program.net.NodeIpAddresses;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.UnknownWordException;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.faultline.program.config;
 import dev.faultline.node.SimulatorFailureException;
 import dev.faultline.program.wire.ProcessSpec;
 import dev.faultline.program.wire.ServerSpec;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

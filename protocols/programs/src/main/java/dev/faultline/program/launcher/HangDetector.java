@@ -1,6 +1,6 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

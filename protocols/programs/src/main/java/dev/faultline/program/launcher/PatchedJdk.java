@@ -6,7 +6,7 @@ import dev.faultline.program.rewrite.RewrittenClassCache;
 import dev.faultline.program.runtime.EnvironmentInterceptors;
 import dev.faultline.program.server.ServerWorkspace;
 import dev.faultline.program.worker.JdkPatcherMain;
-import dev.faultline.simulation.CoreModules;
+import dev.faultline.simulation.loading.CoreModules;
 import dev.faultline.trace.CallSite;
 import dev.faultline.values.Hash;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.faultline.program.launcher;
 
 import dev.faultline.node.SimulatorFailureException;
-import dev.faultline.simulation.FallbackHangTimeout;
+import dev.faultline.simulation.external.FallbackHangTimeout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,6 +1,6 @@
 package dev.faultline.program.launcher;
 
-import dev.faultline.simulation.ExternalProcessSupervisor;
+import dev.faultline.simulation.external.ExternalProcessSupervisor;
 import java.time.Duration;
 
 /** Passes the hang timeout of a command or test to the workers. */

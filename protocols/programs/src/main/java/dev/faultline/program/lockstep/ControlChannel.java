@@ -1,7 +1,7 @@
 package dev.faultline.program.lockstep;
 
 import dev.faultline.program.lockstep.DiskRequest.WalWrite;
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.faultline.program.lockstep;
 
 import dev.faultline.program.kernel.ProcessTimers;
 import dev.faultline.program.wire.WorkerResponse;
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

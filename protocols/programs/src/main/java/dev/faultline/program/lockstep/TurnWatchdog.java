@@ -1,6 +1,6 @@
 package dev.faultline.program.lockstep;
 
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import java.io.IOException;
 import java.time.Duration;
 

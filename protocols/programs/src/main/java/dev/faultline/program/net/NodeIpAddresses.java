@@ -1,6 +1,6 @@
 package dev.faultline.program.net;
 
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

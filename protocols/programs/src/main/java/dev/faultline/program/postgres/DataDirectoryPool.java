@@ -4,7 +4,7 @@ import dev.faultline.program.lockstep.Programs;
 import dev.faultline.program.lockstep.ServerUser;
 import dev.faultline.program.server.ServerFolder;
 import dev.faultline.program.server.ServerWorkspace;
-import dev.faultline.simulation.HangTimer;
+import dev.faultline.simulation.external.HangTimer;
 import dev.faultline.values.Hash;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -3,7 +3,7 @@ package dev.faultline.program.runtime;
 import dev.faultline.program.kernel.InterceptsJdkMethod;
 import dev.faultline.program.kernel.RunOriginalMethodException;
 import dev.faultline.program.wire.ProcessSpec;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 
 /**
  * Enables {@code assert} statements in the process of a final check, as {@code -ea} does, because

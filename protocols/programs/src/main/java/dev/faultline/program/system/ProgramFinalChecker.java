@@ -12,7 +12,7 @@ import dev.faultline.program.wire.FinalCheckRequest;
 import dev.faultline.program.wire.FinalCheckResult;
 import dev.faultline.program.wire.Packet;
 import dev.faultline.service.CustomOperation;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.Durations;
 import dev.faultline.workload.Client;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.primarybackup;
 
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.values.NodeId;
 
 /** The correct rules, instrumented to report where a flawed variant would behave differently. */

@@ -284,15 +284,15 @@ public final class StepExecutor {
    * Compensates a step; the compensation may fail. It does nothing while a step whose status is
    * queried {@linkplain #isWorking is in progress}.
    *
-   * @param mended whether the order was resumed, so that the compensation no longer fails
+   * @param isResumed whether the order was resumed, so that the compensation no longer fails
    */
-  public void undo(Txid id, Order order, Step step, boolean mended) {
+  public void undo(Txid id, Order order, Step step, boolean isResumed) {
     if (!abandon(new Request(id, order, step))) {
       return;
     }
     Optional<Entry> before = books.entry(id, step.name());
     if (rules.givesBack(before.map(Entry::state))) {
-      if (!mended && (isStuck(before) || happensWith(step.undoFails(), context))) {
+      if (!isResumed && (isStuck(before) || happensWith(step.undoFails(), context))) {
         before
             .filter(entry -> !isStuck(before))
             .ifPresent(entry -> enter(id, step, State.STUCK, entry.shift().map(this::unchanged)));

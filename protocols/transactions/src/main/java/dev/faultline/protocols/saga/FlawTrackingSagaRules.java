@@ -4,7 +4,7 @@ import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.durable.StableLog;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.tcc;
 
 import dev.faultline.protocols.business.StepLedger.State;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import java.util.Optional;
 
 /** The correct rules, which also report each flaw that would have decided differently. */

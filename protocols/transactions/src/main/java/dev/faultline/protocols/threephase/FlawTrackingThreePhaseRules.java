@@ -1,7 +1,7 @@
 package dev.faultline.protocols.threephase;
 
 import dev.faultline.protocols.durable.WriteAheadLog;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import java.util.Collection;
 
 /** The correct rules, which also report each flaw that would have decided differently. */

@@ -35,7 +35,7 @@ public sealed interface ThreePhaseFact extends Fact {
     }
 
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("takes " + server + " for dead");
     }
   }

@@ -2,7 +2,7 @@ package dev.faultline.protocols.twophase;
 
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.transactions.commitment.Txid;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import java.util.Collection;
 import java.util.Set;
 

@@ -10,7 +10,7 @@ import dev.faultline.protocols.business.WorkflowDefinition;
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.kit.DurableState;
 import dev.faultline.protocols.saga.flawed.SagaFlaw;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 import dev.faultline.testkit.FakeDisk;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import dev.faultline.execution.SimulationFactory;
 import dev.faultline.execution.SimulationStartListener;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.CodeProfiler;
 import dev.faultline.simulation.Options;
+import dev.faultline.simulation.capability.CodeProfiler;
 import java.util.ArrayList;
 import java.util.List;
 

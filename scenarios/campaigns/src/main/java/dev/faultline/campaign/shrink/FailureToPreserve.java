@@ -8,8 +8,8 @@ import dev.faultline.check.Violation;
 import dev.faultline.scenario.Check;
 import dev.faultline.scenario.PreparedRun;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.ExternalProcessConfig;
 import dev.faultline.simulation.RunResult;
+import dev.faultline.simulation.external.ExternalProcessConfig;
 import java.util.List;
 import java.util.Optional;
 

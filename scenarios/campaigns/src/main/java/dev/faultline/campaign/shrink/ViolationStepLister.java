@@ -8,7 +8,7 @@ import dev.faultline.service.CustomOperation;
 import dev.faultline.service.CustomService;
 import dev.faultline.service.DescribedService;
 import dev.faultline.service.Service;
-import dev.faultline.simulation.SetUpPhase;
+import dev.faultline.simulation.capability.SetUpPhase;
 import dev.faultline.trace.EventKind;
 import dev.faultline.trace.KernelHandlerNames;
 import dev.faultline.trace.TraceEntry.Handled;

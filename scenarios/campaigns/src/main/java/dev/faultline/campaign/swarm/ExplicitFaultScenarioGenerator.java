@@ -158,13 +158,14 @@ final class ExplicitFaultScenarioGenerator {
   /** Generates further faults, except those that would add to the size of a stated one. */
   private Scenario withGeneratedFaults(Scenario stated) {
     Budgets budgets = Budgets.of(protocols.deploy(stated.system()));
-    boolean delays = stated.faults().stream().anyMatch(fault -> !budgets.bears(fault.effect()));
+    boolean delays =
+        stated.faults().stream().anyMatch(fault -> !budgets.alwaysTolerates(fault.effect()));
     boolean damages =
         stated.faults().stream().anyMatch(ExplicitFaultRescheduler::doesLastingDamage);
     return completed(
         stated,
         fault ->
-            (!delays || budgets.bears(fault.effect()))
+            (!delays || budgets.alwaysTolerates(fault.effect()))
                 && (!damages || !ExplicitFaultRescheduler.doesLastingDamage(fault)));
   }
 

@@ -5,7 +5,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -148,7 +148,7 @@ final class SystemProfiler {
                     new Effect.Partition(new Cut.Isolate(server)),
                     new Effect.Pause(server))
                 .stream()
-                .filter(effect -> kinds.contains(effect.kind()) && budgets.bears(effect))
+                .filter(effect -> kinds.contains(effect.kind()) && budgets.alwaysTolerates(effect))
                 .limit(1))
         .toList();
   }

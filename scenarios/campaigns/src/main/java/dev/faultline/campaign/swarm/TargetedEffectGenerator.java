@@ -132,7 +132,7 @@ record TargetedEffectGenerator(
   }
 
   boolean allows(Effect effect) {
-    return kinds.contains(effect.kind()) && budgets.bears(effect);
+    return kinds.contains(effect.kind()) && budgets.alwaysTolerates(effect);
   }
 
   private static Optional<Drawn> of(Effect effect, Duration length) {

@@ -120,7 +120,7 @@ final class TimingAssumptionLimiter {
     List<Fault> tolerated = new ArrayList<>();
     boolean pauses = false;
     for (Fault fault : drawn) {
-      if (budgets.bears(fault.effect())) {
+      if (budgets.alwaysTolerates(fault.effect())) {
         tolerated.add(fault);
       } else if (fault.effect() instanceof Effect.Pause && !pauses) {
         tolerated.add(shortened(fault, budgets.timing(fault.effect()).pause().orElseThrow()));

@@ -6,7 +6,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.SystemSection;
 import dev.faultline.scenario.ValueRange;
 import dev.faultline.scenario.file.ScenarioValidator;
-import dev.faultline.simulation.SocketDeployment;
+import dev.faultline.simulation.capability.SocketDeployment;
 import dev.faultline.values.RecordShape;
 import java.util.List;
 import java.util.Map;

@@ -13,7 +13,7 @@ import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.Budgets;
 import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import dev.faultline.values.Share;
 import java.util.ArrayList;
 import java.util.List;

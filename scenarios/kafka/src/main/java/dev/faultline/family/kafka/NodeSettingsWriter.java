@@ -11,7 +11,7 @@ import dev.faultline.protocols.kafka.config.ResolvedTopicConfig;
 import dev.faultline.protocols.kafka.metadata.ClusterLayout;
 import dev.faultline.random.RandomValues;
 import dev.faultline.random.Sampler;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;

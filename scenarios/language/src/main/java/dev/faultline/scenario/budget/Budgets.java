@@ -62,8 +62,8 @@ public record Budgets(FaultBudget whole, SequencedMap<String, Group> groups) {
   }
 
   /** Returns whether the timing assumptions hold under this fault at any severity and length. */
-  public boolean bears(Effect effect) {
-    return FaultDescriptors.of(effect).isBorne(effect, timing(effect))
+  public boolean alwaysTolerates(Effect effect) {
+    return FaultDescriptors.of(effect).isAlwaysTolerated(effect, timing(effect))
         && !corruptsExcludedGroup(effect);
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.fault.Target;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.PartitionedTopics;
+import dev.faultline.simulation.capability.PartitionedTopics;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.List;

@@ -47,7 +47,7 @@ record ClockFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public boolean isBorne(Effect effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(Effect effect, TimingAssumption assumed) {
     return !(effect instanceof ClockJump && assumed.steadyClocks());
   }
 }

@@ -6,7 +6,7 @@ import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.scenario.form.Codecs;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.SocketDeployment;
+import dev.faultline.simulation.capability.SocketDeployment;
 import dev.faultline.values.About;
 import dev.faultline.values.NodeId;
 import java.util.List;

@@ -12,7 +12,7 @@ interface DelayingFaultDescriptor<E extends Effect> extends FaultDescriptor<E> {
   }
 
   @Override
-  default boolean isBorne(E effect, TimingAssumption assumed) {
+  default boolean isAlwaysTolerated(E effect, TimingAssumption assumed) {
     return assumed.delay().isEmpty();
   }
 }

@@ -70,7 +70,7 @@ record DiskFaultDescriptor() implements FaultDescriptor<Effect> {
   }
 
   @Override
-  public boolean isBorne(Effect effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(Effect effect, TimingAssumption assumed) {
     return !SlowSyncs.isSlowDisk(effect) || assumed.pause().isEmpty();
   }
 

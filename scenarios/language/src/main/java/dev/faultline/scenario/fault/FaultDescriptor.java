@@ -73,7 +73,7 @@ public interface FaultDescriptor<E extends Effect> {
   }
 
   /** Returns whether the timing assumptions hold under this fault at any severity and length. */
-  default boolean isBorne(E effect, TimingAssumption assumed) {
+  default boolean isAlwaysTolerated(E effect, TimingAssumption assumed) {
     return true;
   }
 

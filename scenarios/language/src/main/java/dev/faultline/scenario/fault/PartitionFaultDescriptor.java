@@ -42,7 +42,7 @@ record PartitionFaultDescriptor() implements FaultDescriptor<Effect.Partition> {
   }
 
   @Override
-  public boolean isBorne(Effect.Partition effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(Effect.Partition effect, TimingAssumption assumed) {
     return !assumed.connected() && assumed.delay().isEmpty();
   }
 

@@ -17,7 +17,7 @@ record PartitionNemesisDescriptor() implements StatedFaultDescriptor<PartitionNe
   }
 
   @Override
-  public boolean isBorne(PartitionNemesis effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(PartitionNemesis effect, TimingAssumption assumed) {
     return assumed.delay().isEmpty();
   }
 }

@@ -34,7 +34,7 @@ record PauseFaultDescriptor() implements FaultDescriptor<Pause> {
   }
 
   @Override
-  public boolean isBorne(Pause effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(Pause effect, TimingAssumption assumed) {
     return assumed.pause().isEmpty();
   }
 

@@ -50,7 +50,7 @@ record SlowNodeFaultDescriptor() implements FaultDescriptor<Slow> {
   }
 
   @Override
-  public boolean isBorne(Slow effect, TimingAssumption assumed) {
+  public boolean isAlwaysTolerated(Slow effect, TimingAssumption assumed) {
     return assumed.pause().isEmpty();
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.fault.ThreadStall;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.form.Codec;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.ExternalProcessConfig;
+import dev.faultline.simulation.external.ExternalProcessConfig;
 
 /** Describes the {@code stall} fault, which holds one thread of a program. */
 record StallFaultDescriptor() implements FaultDescriptor<Effect> {

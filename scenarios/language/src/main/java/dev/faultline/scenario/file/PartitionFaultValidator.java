@@ -5,7 +5,7 @@ import dev.faultline.fault.Effect;
 import dev.faultline.fault.GatedRollingRestart;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.PartitionedTopics;
+import dev.faultline.simulation.capability.PartitionedTopics;
 import java.util.Optional;
 
 /** Rejects the faults that need {@link PartitionedTopics} if the system cannot carry them out. */

@@ -24,6 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
   private static final RenamedScenarioKeys NONE = new RenamedScenarioKeys(new TreeMap<>());
+  private static final Set<String> SECTIONS_WITH_FORMER_KEYS = Set.of("checks", "system", "fuzz");
   private static final Set<String> CONFIG_KEYS = Set.of("config", "upgrade");
   private static final Map<String, String> ORDERS =
       Map.of("patience", "timeout", "opening", "initialBalance", "sticks", "undoFails");
@@ -110,6 +111,10 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
   }
 
   private static Tree translate(Value value, List<String> path, Optional<Class<?>> config) {
+    // The other sections have no former keys, and those of a recording are large.
+    if (!path.isEmpty() && !SECTIONS_WITH_FORMER_KEYS.contains(path.getFirst())) {
+      return value.tree();
+    }
     if (value.tree() instanceof Sequence list) {
       List<Tree> items = new ArrayList<>();
       for (Tree item : list.items()) {

@@ -1,6 +1,7 @@
 package dev.faultline.family.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.check.Model;
 import dev.faultline.maelstrom.system.MaelstromProtocol;
@@ -24,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A user's services and protocols may have the names of Maelstrom's. */
+/** A user's services may have the names of Maelstrom's. */
 class UsersNamesTest {
   @TempDir private Path folder;
 
@@ -56,10 +57,10 @@ class UsersNamesTest {
   }
 
   @Test
-  void aUsersProtocolReplacesTheBuiltInOne() throws IOException {
+  void aUsersProtocolCannotHaveTheNameOfTheBuiltInOne() throws IOException {
     try (URLClassLoader loader = declaring(Protocol.class, UsersProtocol.class)) {
-      assertThat(Protocols.visibleTo(loader).require("maelstrom"))
-          .isInstanceOf(UsersProtocol.class);
+      assertThatThrownBy(() -> Protocols.visibleTo(loader))
+          .hasMessageContainingAll("maelstrom", "UsersProtocol");
     }
   }
 

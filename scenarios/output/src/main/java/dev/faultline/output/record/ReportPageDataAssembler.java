@@ -17,7 +17,7 @@ import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.OnDemandNodes;
+import dev.faultline.simulation.capability.OnDemandNodes;
 import dev.faultline.values.Lazy;
 import dev.faultline.values.NodeId;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.scenario.ScenarioOptionsPlugin;
 import dev.faultline.scenario.ScenarioOptionsPlugin.Option;
 import dev.faultline.scenario.file.ScenarioLoader;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import dev.faultline.recording.Happening.Step;
 import dev.faultline.recording.Recording;
 import dev.faultline.reports.story.ExplanationSentence.Priority;
 import dev.faultline.reports.story.ExplanationSentenceSelector;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import dev.faultline.reports.story.ExplanationSentenceSelector;
 import dev.faultline.reports.story.RelevantFaultSelector;
 import dev.faultline.reports.story.Story;
 import dev.faultline.reports.story.Story.Picture;
-import dev.faultline.simulation.FinalChecker;
+import dev.faultline.simulation.capability.FinalChecker;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.SortedSet;

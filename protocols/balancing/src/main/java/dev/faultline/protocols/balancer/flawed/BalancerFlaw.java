@@ -3,7 +3,7 @@ package dev.faultline.protocols.balancer.flawed;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.policy.Status;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code balancer}, by id. */
 public enum BalancerFlaw implements KnownFlaw<BalancerRules> {

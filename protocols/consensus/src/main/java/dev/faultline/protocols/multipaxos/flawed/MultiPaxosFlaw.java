@@ -2,7 +2,7 @@ package dev.faultline.protocols.multipaxos.flawed;
 
 import dev.faultline.protocols.multipaxos.MultiPaxosRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The known Multi-Paxos bugs that a scenario can inject, by ID. */
 public enum MultiPaxosFlaw implements KnownFlaw<MultiPaxosRules> {

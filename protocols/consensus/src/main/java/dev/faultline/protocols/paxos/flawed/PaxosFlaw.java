@@ -3,7 +3,7 @@ package dev.faultline.protocols.paxos.flawed;
 import dev.faultline.protocols.paxos.FlawTrackingPaxosRules;
 import dev.faultline.protocols.paxos.PaxosRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.faultline.protocols.raft.flawed;
 
 import dev.faultline.protocols.raft.RaftRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Arrays;
 
 /** The known Raft bugs that a scenario can inject, by ID. */

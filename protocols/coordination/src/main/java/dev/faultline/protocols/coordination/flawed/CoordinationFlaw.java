@@ -2,7 +2,7 @@ package dev.faultline.protocols.coordination.flawed;
 
 import dev.faultline.protocols.coordination.CoordinationRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 
 /** The injectable bugs of the protocol {@code coordination}, by id. */
 public enum CoordinationFlaw implements KnownFlaw<CoordinationRules> {

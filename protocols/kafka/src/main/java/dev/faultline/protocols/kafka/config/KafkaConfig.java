@@ -2,8 +2,8 @@ package dev.faultline.protocols.kafka.config;
 
 import dev.faultline.random.Distribution;
 import dev.faultline.random.SeededRandom;
-import dev.faultline.simulation.CombinedTiersConfig;
 import dev.faultline.simulation.RandomizableConfig;
+import dev.faultline.simulation.capability.CombinedTiersConfig;
 import dev.faultline.values.About;
 import dev.faultline.values.Alias;
 import dev.faultline.values.NodeId;

@@ -1,7 +1,7 @@
 package dev.faultline.protocols.kafka.flawed;
 
 import dev.faultline.protocols.kafka.KafkaSafetyRules;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
 public final class FlawTrackingKafkaRules extends KafkaSafetyRules {

@@ -154,8 +154,7 @@ class KafkaThresholdAliasTest {
             FaultObservations.NONE,
             new TreeMap<>(),
             false,
-            LedgerContext.none(),
-            Optional.empty(),
+            LedgerContext.none(), false,
             TypeCounts.NONE,
             figures.map(each ->
                 new MetricCollectorGroup(List.of(new Finished(each))).measure(seconds * SECOND)));

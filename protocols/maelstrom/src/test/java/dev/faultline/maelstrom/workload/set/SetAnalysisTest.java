@@ -8,6 +8,7 @@ import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.workload.Acknowledged;
 import dev.faultline.maelstrom.workload.set.Elements.Range;
@@ -236,7 +237,8 @@ class SetAnalysisTest {
 
   @Test
   void ignoresAnAddThatWasNeverSent() {
-    Operation queued = operation(0, new Add(0), new Outcome.Failed<>(Operation.CLIENT_BUSY), 1, 1);
+    Operation queued =
+        operation(0, new Add(0), new Outcome.Unknown<>(), 1, 1).asUnsent(UnsentReason.CLIENT_BUSY);
     Ending ending = ending(queued, read(1, "[0]", 200, 201));
 
     assertThat(figures(ending)).containsEntry("attemptCount", 0L);

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
@@ -8,6 +7,7 @@ import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
 import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.TrafficFact;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.Span;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.history.Outcome;
 import dev.faultline.network.Locality;
@@ -25,6 +23,8 @@ import dev.faultline.protocols.services.ServicesMessage.Response;
 import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;

@@ -1,9 +1,9 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.Span;
 import dev.faultline.node.ContainerRuntime;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.plan.ResolvedCall;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Upstreams;
 import dev.faultline.protocols.balancer.health.OutlierDetector;
 import dev.faultline.protocols.balancer.policy.Host;
 import dev.faultline.protocols.balancer.policy.Status;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.OutlierDetection;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.values.NodeId;

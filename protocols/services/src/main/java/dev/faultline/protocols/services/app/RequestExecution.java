@@ -1,11 +1,11 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.Span;
 import dev.faultline.engine.Slowdown;
 import dev.faultline.node.NodeHardware;
 import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ServicesMessage.Cancel;
 import dev.faultline.protocols.services.ServicesMessage.Request;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.protocols.services.plan.ResolvedCall;
 import dev.faultline.protocols.services.plan.ResolvedEndpoint;
 import dev.faultline.protocols.services.plan.ResolvedEndpoint.StepPlan;

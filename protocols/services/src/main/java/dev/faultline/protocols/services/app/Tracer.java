@@ -1,9 +1,9 @@
 package dev.faultline.protocols.services.app;
 
-import dev.faultline.callgraph.Span;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.Answer;
+import dev.faultline.protocols.services.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.values.Hash;
 
 /** Reports the spans of sampled requests. It draws nothing, so sampling does not change a run. */

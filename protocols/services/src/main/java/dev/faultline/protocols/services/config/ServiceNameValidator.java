@@ -1,7 +1,7 @@
 package dev.faultline.protocols.services.config;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.fault.Target;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

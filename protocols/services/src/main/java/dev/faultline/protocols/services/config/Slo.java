@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.config;
 
-import dev.faultline.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.values.About;
 import dev.faultline.values.Defaults;
 import dev.faultline.values.Share;

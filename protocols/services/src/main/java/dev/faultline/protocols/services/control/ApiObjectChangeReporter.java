@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.ClusterEvent.Kind;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.CanaryStatus;
@@ -12,6 +10,8 @@ import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.RunNoteFact;
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.callgraph.ClusterEvent.Kind;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.CanarySpec;
 import dev.faultline.protocols.services.config.SpreadConstraint;
 import dev.faultline.protocols.services.config.StatefulSetSpec;

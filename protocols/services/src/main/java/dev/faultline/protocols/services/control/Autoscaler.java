@@ -1,12 +1,12 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ServicesMessage.PodMetric;
 import dev.faultline.protocols.services.app.PodApplication;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.AutoscalerSpec;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.kit.PeriodicTimer;
@@ -12,6 +10,8 @@ import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.NameLists;
 import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.Evict;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.ClusterAutoscalerSpec;
 import dev.faultline.protocols.services.config.ClusterSpec;
 import dev.faultline.protocols.services.config.Resources;

@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.protocols.services.ApiObject;
 import dev.faultline.protocols.services.ApiObject.CanaryStatus;
@@ -13,6 +11,8 @@ import dev.faultline.protocols.services.ApiObject.ReplicaSet;
 import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.DeploymentStrategy;
 import dev.faultline.protocols.services.plan.ResolvedService;
 import dev.faultline.values.NodeId;

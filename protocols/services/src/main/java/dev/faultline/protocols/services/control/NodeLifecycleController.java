@@ -1,7 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.kit.PeriodicTimer;
 import dev.faultline.protocols.services.ApiObject;
@@ -10,6 +8,8 @@ import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.PodStatus;
 import dev.faultline.protocols.services.NameLists;
 import dev.faultline.protocols.services.RunNoteFact;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.watch.ApiWatch;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

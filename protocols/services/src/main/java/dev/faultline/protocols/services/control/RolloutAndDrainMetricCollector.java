@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.RoutineCommands;
 import dev.faultline.figures.Measurements;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricCollector;
@@ -10,6 +9,7 @@ import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.callgraph.RoutineCommands;
 import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
 import dev.faultline.protocols.services.control.CommandFact.CommandStarted;
 import dev.faultline.protocols.services.control.CommandFact.Kind;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.control;
 
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.services.ApiObject.CanaryStatus;
 import dev.faultline.protocols.services.ApiObject.Pod;
@@ -8,6 +7,7 @@ import dev.faultline.protocols.services.ApiObject.ServiceDeployment;
 import dev.faultline.protocols.services.ApiObject.Template;
 import dev.faultline.protocols.services.ControlPlaneNodeIds;
 import dev.faultline.protocols.services.NameLists;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.CanarySpec;
 import dev.faultline.protocols.services.control.CommandFact.CommandEnded;
 import dev.faultline.protocols.services.control.CommandFact.CommandStarted;

@@ -4,7 +4,7 @@ import dev.faultline.protocols.balancer.Answer;
 import dev.faultline.protocols.services.ApiObject.Pod;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.KubernetesSafetyRules;
-import dev.faultline.simulation.FlawedVariants;
+import dev.faultline.simulation.flaw.FlawedVariants;
 
 /** The correct rules, which also report each flaw that would have decided differently. */
 public final class FlawTrackingKubernetesRules extends KubernetesSafetyRules {

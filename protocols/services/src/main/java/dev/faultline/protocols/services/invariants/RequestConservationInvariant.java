@@ -1,11 +1,11 @@
 package dev.faultline.protocols.services.invariants;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.check.FactAssertion;
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Verdicts;
 import dev.faultline.protocols.services.TrafficFact;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.kubelet;
 
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.node.ContainerHandle;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
@@ -11,6 +10,7 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.ServicesMessage.ProbeKind;
 import dev.faultline.protocols.services.ServicesMessage.ProbeResponse;
 import dev.faultline.protocols.services.app.PodApplication;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.config.Cpu;
 import dev.faultline.protocols.services.config.PodSpec;
 import dev.faultline.protocols.services.config.Resources;

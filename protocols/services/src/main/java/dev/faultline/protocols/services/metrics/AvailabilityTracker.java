@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.Telemetry.ReplicasChanged;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.ServicesFact.EndpointChanged;
+import dev.faultline.protocols.services.callgraph.Telemetry.ReplicasChanged;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallStats;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.history.Latencies;
+import dev.faultline.protocols.services.callgraph.CallStats;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.work.Period;
 import java.util.Arrays;
 import java.util.List;

@@ -1,13 +1,5 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
-import dev.faultline.callgraph.CallGraphFigures.Replicas;
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.Telemetry;
 import dev.faultline.fault.ContainerGroupReachability;
 import dev.faultline.figures.FormattedMetricTable;
 import dev.faultline.figures.Measurements;
@@ -20,6 +12,14 @@ import dev.faultline.protocols.services.BurnRateEvaluated;
 import dev.faultline.protocols.services.ServicesFact.AlertFired;
 import dev.faultline.protocols.services.ServicesFact.AlertResolved;
 import dev.faultline.protocols.services.TrafficFact.AttemptSent;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.EdgeFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.Replicas;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.control.CommandFact;
 import dev.faultline.trace.Crashed;
 import dev.faultline.trace.Fact;

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
-import dev.faultline.callgraph.CallStats;
-import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.EdgeFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.figures.Metric;
 import dev.faultline.figures.MetricAlias;
 import dev.faultline.figures.MetricSubject;
 import dev.faultline.figures.MetricUnit;
 import dev.faultline.figures.MetricValue;
 import dev.faultline.metrics.ThresholdResultBuilder;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.EdgeFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallGraphFigures.EdgeFigures;
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.figures.FormattedMetricTable;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.EdgeFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;

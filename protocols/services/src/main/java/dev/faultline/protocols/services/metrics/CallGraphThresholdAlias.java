@@ -8,14 +8,14 @@ import static dev.faultline.protocols.services.metrics.CallGraphMetrics.P99;
 import static dev.faultline.protocols.services.metrics.CallGraphMetrics.READY;
 import static dev.faultline.protocols.services.metrics.CallGraphMetrics.RESTARTS;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
 import dev.faultline.check.Ending;
 import dev.faultline.figures.Metric;
 import dev.faultline.metrics.MetricThreshold;
 import dev.faultline.metrics.MetricThresholdAlias;
 import dev.faultline.metrics.Threshold;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -104,7 +104,7 @@ public sealed interface CallGraphThresholdAlias extends MetricThresholdAlias {
   /** Counts all calls, failed ones too, or else the changes of the service's replicas. */
   @Override
   default OptionalLong evaluations(MetricThreshold gate, Ending ending) {
-    CallGraphFigures figures = ending.readings().callGraph().orElseThrow();
+    CallGraphFigures figures = CallGraphFigures.of(ending.readings()).orElseThrow();
     List<String> names = gate.subject();
     if (names.size() > 1) {
       return OptionalLong.of(figures.edge(names.getFirst(), names.getLast()).orElseThrow().calls());

@@ -1,12 +1,12 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.Telemetry.CallEnded;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
 import dev.faultline.protocols.balancer.calls.RetryPolicy;
 import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.AlertFired;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.Telemetry.CallEnded;
 import dev.faultline.protocols.services.config.AlertRule;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;

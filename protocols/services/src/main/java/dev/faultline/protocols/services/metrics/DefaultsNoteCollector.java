@@ -1,15 +1,15 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.PodNames;
-import dev.faultline.callgraph.Telemetry.PodPlaced;
-import dev.faultline.callgraph.Telemetry.Restarted;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.fault.PodNames;
 import dev.faultline.protocols.services.LostCallFact;
 import dev.faultline.protocols.services.RunNoteFact.ReplicaStuck;
 import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.HostNotReady;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.Telemetry.PodPlaced;
+import dev.faultline.protocols.services.callgraph.Telemetry.Restarted;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.ProcessSpec;
 import dev.faultline.protocols.services.config.ServiceSpec;

@@ -1,16 +1,16 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.PodNames;
-import dev.faultline.callgraph.Telemetry.ReplicasChanged;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.fault.PodNames;
 import dev.faultline.protocols.services.ApiObject.Routing;
 import dev.faultline.protocols.services.RunNoteFact.ResolutionDelayed;
 import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.EndpointChanged;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;
 import dev.faultline.protocols.services.TrafficFact.AttemptSent;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.Telemetry.ReplicasChanged;
 import dev.faultline.protocols.services.plan.ResolvedCallEdge;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;
 import dev.faultline.trace.Fact;

@@ -1,12 +1,11 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.Alert;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
-import dev.faultline.metrics.PagingReport;
 import dev.faultline.metrics.StatedLimit;
 import dev.faultline.metrics.Threshold;
 import dev.faultline.metrics.ThresholdResultBuilder;
+import dev.faultline.protocols.services.callgraph.Alert;
 import dev.faultline.values.About;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.ClusterEvent.Kind;
-import dev.faultline.callgraph.ClusterLog;
-import dev.faultline.callgraph.ClusterLog.Binding;
-import dev.faultline.callgraph.Telemetry;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.ClusterEvent.Kind;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.ClusterLog.Binding;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.protocols.services.control.CommandFact;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;

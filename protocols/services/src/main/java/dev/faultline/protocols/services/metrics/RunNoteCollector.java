@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.PodNames;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticCollector;
+import dev.faultline.fault.PodNames;
 import dev.faultline.protocols.services.RunNoteFact;
 import dev.faultline.protocols.services.ServicesDiagnostics;
 import dev.faultline.protocols.services.ServicesFact.PodTerminating;

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
-import dev.faultline.callgraph.Telemetry;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.faultline.protocols.services.monitoring;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.node.ConnectionListener;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
@@ -19,6 +18,7 @@ import dev.faultline.protocols.services.ServicesMessage.Scope;
 import dev.faultline.protocols.services.ServicesMessage.Scrape;
 import dev.faultline.protocols.services.ServicesMessage.ScrapeRefused;
 import dev.faultline.protocols.services.ServicesMessage.WatchEvents;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.monitoring.ScrapeJob.Origin;
 import dev.faultline.protocols.services.plan.ResolvedCallGraph;

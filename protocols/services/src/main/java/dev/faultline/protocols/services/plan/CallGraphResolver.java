@@ -1,7 +1,7 @@
 package dev.faultline.protocols.services.plan;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.balancer.system.PolicyRegistry;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.IngressSpec;
 import dev.faultline.protocols.services.config.MeshSettings;

@@ -1,11 +1,11 @@
 package dev.faultline.protocols.services.plan;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.PodNames;
+import dev.faultline.fault.PodNames;
 import dev.faultline.protocols.balancer.policy.BuiltInPolicy;
 import dev.faultline.protocols.balancer.policy.Feedback;
 import dev.faultline.protocols.balancer.policy.OtherSystemsPolicyNames;
 import dev.faultline.protocols.balancer.policy.PolicyName;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.AntiAffinityTerm;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.MonitoringSpec;

@@ -1,8 +1,8 @@
 package dev.faultline.protocols.services.plan;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.policy.PolicyProvider;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import java.time.Duration;
 import java.util.List;

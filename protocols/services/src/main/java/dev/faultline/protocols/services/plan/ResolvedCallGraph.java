@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.plan;
 
-import dev.faultline.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.AlertRule;
 import dev.faultline.protocols.services.config.ServicesConfig;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.faultline.protocols.services.plan;
 
-import dev.faultline.callgraph.PodNames;
+import dev.faultline.fault.PodNames;
 import dev.faultline.protocols.services.config.ServiceSpec;
 import dev.faultline.values.NodeId;
 import java.util.List;

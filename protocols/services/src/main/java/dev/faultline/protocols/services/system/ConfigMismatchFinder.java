@@ -2,8 +2,8 @@ package dev.faultline.protocols.services.system;
 
 import static dev.faultline.protocols.services.system.SuspiciousValueWarnings.path;
 
-import dev.faultline.callgraph.PodNames;
 import dev.faultline.fault.Effect;
+import dev.faultline.fault.PodNames;
 import dev.faultline.order.Release;
 import dev.faultline.protocols.services.config.ClusterSpec;
 import dev.faultline.protocols.services.config.Cpu;

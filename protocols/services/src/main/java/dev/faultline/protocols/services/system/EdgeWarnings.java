@@ -1,9 +1,9 @@
 package dev.faultline.protocols.services.system;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.fault.Effect;
 import dev.faultline.protocols.services.ServicesDiagnostics;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.CallEdgeSettings;
 import dev.faultline.protocols.services.config.Http2Settings;
 import dev.faultline.protocols.services.config.IngressSpec;

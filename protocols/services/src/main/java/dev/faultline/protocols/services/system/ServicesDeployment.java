@@ -14,6 +14,7 @@ import dev.faultline.protocols.services.ServicesMessage;
 import dev.faultline.protocols.services.app.IngressClient;
 import dev.faultline.protocols.services.app.IngressRoute;
 import dev.faultline.protocols.services.app.IngressRoutes;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.config.ImportedSection;
 import dev.faultline.protocols.services.config.MonitoringSpec;
 import dev.faultline.protocols.services.config.Slo;
@@ -71,6 +72,7 @@ import org.jspecify.annotations.Nullable;
 final class ServicesDeployment
     implements Deployment<ServicesMessage>,
         OrchestrationSpec.Provider,
+        CallGraph.Provider,
         MetricCollector.Provider,
         DiagnosticProvider,
         ServiceLevelObjective.Provider,
@@ -118,7 +120,14 @@ final class ServicesDeployment
       infrastructure.add(ControlPlaneNodeIds.MONITORING);
     }
     return new OrchestrationSpec(
-        infrastructure, ControlPlaneNodeIds.KUBECTL, plan.graph(), isMonitored());
+        infrastructure,
+        ControlPlaneNodeIds.KUBECTL,
+        plan.graph().services().stream().map(NodeId::of).toList());
+  }
+
+  @Override
+  public CallGraph callGraph() {
+    return plan.graph();
   }
 
   @Override
@@ -131,7 +140,8 @@ final class ServicesDeployment
         .filter(objective -> !objective.isNone());
   }
 
-  private boolean isMonitored() {
+  @Override
+  public boolean isMonitored() {
     return plan.config().monitoring().isPresent();
   }
 

@@ -1,8 +1,5 @@
 package dev.faultline.protocols.services.metrics;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.ClusterLog;
 import dev.faultline.check.Ending;
 import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
@@ -17,6 +14,10 @@ import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.RunMeasurements;
 import dev.faultline.history.TypeCounts;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.RoutineCommands;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.work.Period;
@@ -33,7 +34,8 @@ final class MonitoredRun {
   private record Request() {}
 
   /** Presents given figures as {@link CallGraphCollector} presents those that it has measured. */
-  private record Given(CallGraphFigures figures) implements MetricCollector {
+  private record Given(CallGraphFigures figures, RoutineCommands routine)
+      implements MetricCollector {
     @Override
     public List<Metric> metrics() {
       return List.of();
@@ -44,15 +46,19 @@ final class MonitoredRun {
 
     @Override
     public Measurements measure(long end) {
-      return Measurements.NONE.withSection(
-          MetricReportSection.of(CallGraphMetrics.values(figures)).withDetails(figures));
+      return Measurements.NONE
+          .withSection(
+              MetricReportSection.of(CallGraphMetrics.values(figures)).withDetails(figures))
+          .withSection(MetricReportSection.of(List.of()).withDetails(routine));
     }
   }
 
   private final List<FaultSpan> faults = new ArrayList<>();
   private final List<Alert> alerts = new ArrayList<>();
   private LongPredicate isDown = second -> false;
+  private final List<Long> routineCommands = new ArrayList<>();
   private long warmUp;
+  private long end = DURATION;
 
   static long millis(long count) {
     return count * 1_000_000;
@@ -64,20 +70,33 @@ final class MonitoredRun {
 
   /** Adds a fault during which every operation fails. */
   MonitoredRun outage(String id, long from, long to) {
+    return failing(from, to).harmlessFault(id, from, to);
+  }
+
+  MonitoredRun failing(long from, long to) {
     isDown = isDown.or(second -> from <= second && second < to);
-    return harmlessFault(id, from, to);
+    return this;
   }
 
   MonitoredRun harmlessFault(String id, long from, long to) {
+    return fault(id, FaultKind.CRASH, from, to);
+  }
+
+  /** Makes the command that is given at this time a routine one. */
+  MonitoredRun routineCommandAt(long time) {
+    routineCommands.add(seconds(time));
+    return this;
+  }
+
+  MonitoredRun stoppedAt(long time) {
+    end = time;
+    return this;
+  }
+
+  MonitoredRun fault(String id, FaultKind kind, long from, long to) {
     faults.add(
         new FaultSpan(
-            id,
-            FaultKind.CRASH,
-            "crash h1",
-            List.of(NodeId.of("h1")),
-            seconds(from),
-            seconds(to),
-            ""));
+            id, kind, kind + " h1", List.of(NodeId.of("h1")), seconds(from), seconds(to), ""));
     return this;
   }
 
@@ -122,7 +141,7 @@ final class MonitoredRun {
 
   Ending ending(Optional<CallGraphFigures> figures) {
     List<Operation> history = new ArrayList<>();
-    for (long time = 0; time < 1000L * DURATION; time += 100) {
+    for (long time = 0; time < 1000 * end; time += 100) {
       Outcome<?> outcome =
           isDown.test(time / 1000) ? new Outcome.Failed<>("no") : new Outcome.Ok<>(new Request());
       history.add(
@@ -136,10 +155,10 @@ final class MonitoredRun {
               millis(time),
               millis(time + 1)));
     }
-    long end = seconds(DURATION);
+
     RunMeasurements readings =
         new RunMeasurements(
-            new Period(seconds(warmUp), end, seconds(1)),
+            new Period(seconds(warmUp), seconds(DURATION), seconds(1)),
             Optional.empty(),
             List.of(),
             List.of(),
@@ -148,9 +167,12 @@ final class MonitoredRun {
             new TreeMap<>(),
             false,
             LedgerContext.none(),
-            Optional.empty(),
+            true,
             TypeCounts.NONE,
-            figures.map(given -> new MetricCollectorGroup(List.of(new Given(given))).measure(end)));
-    return new Ending(history, end, end, 0, 0, List.of(), readings, faults);
+            figures.map(given ->
+                new MetricCollectorGroup(
+                        List.of(new Given(given, new RoutineCommands(routineCommands))))
+                    .measure(seconds(end))));
+    return new Ending(history, seconds(end), seconds(end), 0, 0, List.of(), readings, faults);
   }
 }

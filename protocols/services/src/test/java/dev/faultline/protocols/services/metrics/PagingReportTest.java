@@ -3,17 +3,24 @@ package dev.faultline.protocols.services.metrics;
 import static dev.faultline.protocols.services.metrics.MonitoredRun.seconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.metrics.PagingReport;
-import dev.faultline.metrics.PagingReport.FaultPage;
+import dev.faultline.fault.FaultKind;
+import dev.faultline.metrics.TimeSinceFault;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.metrics.PagingReport.FaultPage;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which page belongs to which fault; times in seconds. */
 class PagingReportTest {
   private final MonitoredRun run = new MonitoredRun().outage("f", 20, 30);
 
   private PagingReport report() {
+    return report(run);
+  }
+
+  private static PagingReport report(MonitoredRun run) {
     return PagingReport.of(run.ending()).orElseThrow();
   }
 
@@ -93,5 +100,69 @@ class PagingReportTest {
   void thereIsNoReportWithoutMonitoring() {
     assertThat(PagingReport.of(run.withoutMonitoring())).isEmpty();
     assertThat(PagingReport.of(run.ending(Optional.empty()))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "19, 20, , true",
+    "19, 21, 0, true",
+    "20, 21, 0, false",
+    "45, 50, 25, false",
+    "46, 50, , true"
+  })
+  void aPageBelongsToAFaultFromItsStartUntilTheLagAfterItsEnd(
+      long from, long to, Long timeToPage, boolean isFalse) {
+    PagingReport report =
+        report(new MonitoredRun().harmlessFault("f", 20, 40).page("Burn", from, to, 5));
+
+    FaultPage fault = report.faults().getFirst();
+    assertThat(fault.nanos()).isEqualTo(Optional.ofNullable(timeToPage).map(MonitoredRun::seconds));
+    assertThat(fault.wasAlreadyFiring()).isEqualTo(isFalse && timeToPage != null);
+    assertThat(report.falsePages()).hasSize(isFalse ? 1 : 0);
+  }
+
+  @Test
+  void aFaultWithoutAPageWaitedUntilTheEndOfTheRun() {
+    assertThat(onlyFault().timeToPage())
+        .isEqualTo(new TimeSinceFault(TimeSinceFault.Kind.NEVER, seconds(80)));
+    run.stoppedAt(50);
+    assertThat(onlyFault().timeToPage())
+        .isEqualTo(new TimeSinceFault(TimeSinceFault.Kind.CUT_SHORT, seconds(30)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, 6, 40, false", "30, 5, 40, true", "29, 6, 40, true", "30, 6, 25, true"})
+  void aFaultThatHasEndedYieldsItsPageToALaterOneThatLostMore(
+      long next, long outage, long pagedAt, boolean keepsPage) {
+    MonitoredRun two =
+        new MonitoredRun()
+            .harmlessFault("f", 10, 30)
+            .failing(10, 15)
+            .harmlessFault("g", next, 50)
+            .failing(next, next + outage)
+            .page("Burn", pagedAt, 60, 50);
+
+    assertThat(report(two).faults().getFirst().page().isPresent()).isEqualTo(keepsPage);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ROLLOUT, 20, 0, true",
+    "ROLLOUT, 20, 1, false",
+    "ROLLOUT, 10, 0, false",
+    "CRASH, 20, 0, false"
+  })
+  void aRoutineCommandThatLosesNothingExplainsNoPage(
+      FaultKind kind, long routineAt, long lossesFor, boolean isFalse) {
+    PagingReport report =
+        report(
+            new MonitoredRun()
+                .routineCommandAt(routineAt)
+                .fault("f", kind, 20, 40)
+                .failing(20, 20 + lossesFor)
+                .page("Burn", 30, 40, 0));
+
+    assertThat(report.falsePages()).hasSize(isFalse ? 1 : 0);
+    assertThat(report.faults().getFirst().page().isEmpty()).isEqualTo(isFalse);
   }
 }

@@ -2,9 +2,9 @@ package dev.faultline.protocols.services.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
-import dev.faultline.callgraph.Telemetry;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.Telemetry;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -8,7 +8,7 @@ import dev.faultline.protocols.counter.CounterConfig;
 import dev.faultline.protocols.counter.CounterRules;
 import dev.faultline.protocols.counter.CounterValue;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.function.Consumer;

@@ -39,11 +39,11 @@ import dev.faultline.protocols.leaderless.staleness.RequestLatencyMetricCollecto
 import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.DiagnosticProvider;
-import dev.faultline.simulation.PlacedReplicaSets;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.ReplicaSet;
 import dev.faultline.simulation.RunSettings;
 import dev.faultline.simulation.Timeout;
+import dev.faultline.simulation.precheck.PlacedReplicaSets;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import java.time.Duration;

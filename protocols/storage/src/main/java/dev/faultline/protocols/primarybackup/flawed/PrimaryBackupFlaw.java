@@ -3,7 +3,7 @@ package dev.faultline.protocols.primarybackup.flawed;
 import dev.faultline.protocols.primarybackup.GroupConfiguration;
 import dev.faultline.protocols.primarybackup.PrimaryBackupRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import dev.faultline.values.NodeId;
 
 /** The injectable bugs of the protocol {@code primary-backup}, by id. */

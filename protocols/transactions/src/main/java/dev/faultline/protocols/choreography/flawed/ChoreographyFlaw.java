@@ -4,7 +4,7 @@ import dev.faultline.protocols.business.Countermeasure;
 import dev.faultline.protocols.choreography.ChoreographyRules;
 import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.saga.SagaRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

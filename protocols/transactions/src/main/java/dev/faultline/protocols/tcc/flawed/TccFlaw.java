@@ -3,7 +3,7 @@ package dev.faultline.protocols.tcc.flawed;
 import dev.faultline.protocols.business.StepLedger.State;
 import dev.faultline.protocols.tcc.TccRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Optional;
 
 public enum TccFlaw implements KnownFlaw<TccRules> {

@@ -4,7 +4,7 @@ import dev.faultline.protocols.durable.WriteAheadLog;
 import dev.faultline.protocols.threephase.Progress;
 import dev.faultline.protocols.threephase.ThreePhaseRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Collection;
 
 public enum ThreePhaseFlaw implements KnownFlaw<ThreePhaseRules> {

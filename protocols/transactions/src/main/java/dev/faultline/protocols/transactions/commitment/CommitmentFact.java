@@ -38,7 +38,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("coordinates, in its life " + term);
     }
   }
@@ -56,7 +56,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("voted for " + id);
     }
   }
@@ -124,7 +124,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("is in doubt about " + value);
     }
   }
@@ -150,7 +150,7 @@ public sealed interface CommitmentFact extends Fact {
     }
 
     @Override
-    public boolean isToldBy(String words) {
+    public boolean isDescribedBy(String words) {
       return words.equals(describe()) || words.equals("came back in doubt about " + id);
     }
   }

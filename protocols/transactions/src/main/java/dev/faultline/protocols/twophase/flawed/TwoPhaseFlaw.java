@@ -4,7 +4,7 @@ import dev.faultline.protocols.durable.StableLog;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.simulation.Flaw;
-import dev.faultline.simulation.KnownFlaw;
+import dev.faultline.simulation.flaw.KnownFlaw;
 import java.util.Collection;
 import java.util.Set;
 

@@ -66,9 +66,9 @@ class CommitmentFactTest {
   @ParameterizedTest
   @MethodSource("reworded")
   void storedScenariosMayQuoteAFactInItsFormerWords(Fact fact, String former) {
-    assertThat(fact.isToldBy(former)).isTrue();
-    assertThat(fact.isToldBy(fact.describe())).isTrue();
-    assertThat(fact.isToldBy(former + "0")).isFalse();
+    assertThat(fact.isDescribedBy(former)).isTrue();
+    assertThat(fact.isDescribedBy(fact.describe())).isTrue();
+    assertThat(fact.isDescribedBy(former + "0")).isFalse();
   }
 
   @Test

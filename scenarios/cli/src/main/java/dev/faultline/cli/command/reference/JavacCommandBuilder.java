@@ -2,8 +2,8 @@ package dev.faultline.cli.command.reference;
 
 import dev.faultline.output.support.ShellCommand;
 import dev.faultline.protocols.kit.DeclaredProtocol;
-import dev.faultline.simulation.CoreModules;
 import dev.faultline.simulation.Protocol;
+import dev.faultline.simulation.loading.CoreModules;
 import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;

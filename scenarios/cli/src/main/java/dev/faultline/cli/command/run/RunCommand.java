@@ -20,7 +20,7 @@ import dev.faultline.output.support.VerbosityOptions;
 import dev.faultline.output.terminal.Verbosity;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.ScheduleSupport;
-import dev.faultline.simulation.PluginLoader;
+import dev.faultline.simulation.loading.PluginLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.check.Violation;
 import dev.faultline.history.Operation;
 import dev.faultline.history.Outcome;
+import dev.faultline.history.UnsentReason;
 import dev.faultline.maelstrom.message.Json;
 import dev.faultline.maelstrom.testing.FakeCluster;
 import dev.faultline.simulation.RunResult;
@@ -83,14 +84,15 @@ class UniqueIdsWorkloadTest {
   void aRequestThatWasNeverSentIsNoAttempt() {
     Operation queued =
         new Operation(
-            0,
-            NodeId.of("c1"),
-            0,
-            new UniqueIdsWorkload.Generate(),
-            new Outcome.Failed<>(Operation.WAITED_TOO_LONG),
-            1,
-            1,
-            2);
+                0,
+                NodeId.of("c1"),
+                0,
+                new UniqueIdsWorkload.Generate(),
+                new Outcome.Unknown<>(),
+                1,
+                1,
+                2)
+            .asUnsent(UnsentReason.WAITED_TOO_LONG);
 
     assertThat(IdAnalysis.of(List.of(queued)).attempted()).isZero();
   }

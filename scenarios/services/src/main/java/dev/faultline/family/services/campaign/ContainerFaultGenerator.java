@@ -1,6 +1,5 @@
 package dev.faultline.family.services.campaign;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.campaign.swarm.FaultParameterGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.fault.Effect;
@@ -11,6 +10,7 @@ import dev.faultline.fault.FaultRule;
 import dev.faultline.fault.LinkEnd;
 import dev.faultline.fault.StartCondition;
 import dev.faultline.fault.Target;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.Fault;
 import dev.faultline.scenario.fault.FaultDescriptors;
@@ -34,7 +34,8 @@ import java.util.Optional;
  *
  * @param sizes draws the magnitudes of faults
  */
-record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec parts) {
+record ContainerFaultGenerator(
+    FaultParameterGenerator sizes, OrchestrationSpec parts, CallGraph graph) {
 
   private static final List<Integer> COUNTS = List.of(1, 1, 2, 2, 3, 4, 6);
 
@@ -172,7 +173,7 @@ record ContainerFaultGenerator(FaultParameterGenerator sizes, OrchestrationSpec 
    * or the responses of one edge of the call graph. Returns any other fault unchanged.
    */
   private Effect onEdge(Effect effect, SeededRandom random) {
-    CallGraph.Edge edge = random.pick(parts.graph().edges());
+    CallGraph.Edge edge = random.pick(graph.edges());
     List<NodeId> callers =
         edge.from().equals(CallGraph.INGRESS)
             ? sizes.scene().clients()

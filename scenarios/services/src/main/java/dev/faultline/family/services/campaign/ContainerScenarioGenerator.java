@@ -9,6 +9,7 @@ import dev.faultline.campaign.swarm.SimulatedEnvironmentGenerator;
 import dev.faultline.campaign.swarm.UnpinnedSectionGenerator;
 import dev.faultline.campaign.swarm.ValueRangeSampler;
 import dev.faultline.campaign.swarm.WorkloadGenerator;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.random.SeededRandom;
 import dev.faultline.scenario.AvailableChecks;
 import dev.faultline.scenario.FuzzSection;
@@ -83,7 +84,9 @@ record ContainerScenarioGenerator(
     SimulatedEnvironmentGenerator world = new SimulatedEnvironmentGenerator(fuzz, USUAL);
     ContainerFaultGenerator faults =
         new ContainerFaultGenerator(
-            new FaultParameterGenerator(scene, world, USUAL, false), system);
+            new FaultParameterGenerator(scene, world, USUAL, false),
+            system,
+            deployment.capability(CallGraph.Provider.class).orElseThrow().callGraph());
     draft.faults.addAll(
         faults.draw(ScenarioGenerator.possibleKinds(fuzz, deployment, false), random.at("faults")));
     if (beyondBudget) {

@@ -2,8 +2,9 @@ package dev.faultline.family.services.campaign;
 
 import dev.faultline.execution.FaultTime;
 import dev.faultline.execution.FaultTimePlugin;
-import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeSinceFault;
+import dev.faultline.protocols.services.metrics.PagingReport;
+import dev.faultline.protocols.services.metrics.PagingReport.FaultPage;
 import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -13,8 +14,7 @@ public final class TimeToPageColumn implements FaultTimePlugin {
 
   @Override
   public Optional<FaultTime> worst(RunResult result) {
-    return result
-        .paging()
+    return PagingReport.of(result.ending())
         .filter(report -> !report.faults().isEmpty())
         .map(report -> TimeSinceFault.worst(report.faults().stream().map(TimeToPageColumn::needed)))
         .map(time -> new FaultTime("page", time));

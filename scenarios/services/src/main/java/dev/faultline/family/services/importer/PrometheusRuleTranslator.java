@@ -1,9 +1,9 @@
 package dev.faultline.family.services.importer;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.family.services.importer.traces.AsciiNames;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;

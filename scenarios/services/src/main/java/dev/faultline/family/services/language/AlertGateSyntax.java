@@ -1,6 +1,7 @@
 package dev.faultline.family.services.language;
 
 import dev.faultline.check.Validation;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import dev.faultline.protocols.services.metrics.FalseAlertThreshold;
 import dev.faultline.protocols.services.metrics.TimeToPageThreshold;
 import dev.faultline.scenario.Check;
@@ -13,7 +14,6 @@ import dev.faultline.scenario.form.Codecs;
 import dev.faultline.scenario.form.Value;
 import dev.faultline.scenario.tree.WordListFormatter;
 import dev.faultline.simulation.Deployment;
-import dev.faultline.simulation.OrchestrationSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +39,7 @@ public final class AlertGateSyntax implements ScenarioLanguagePlugin {
       if (scenario.checks().get(i) instanceof Check.Limit(Validation gate)
           && (gate instanceof TimeToPageThreshold || gate instanceof FalseAlertThreshold)) {
         Value check = root.get("checks").orElseThrow().items(Codecs.TEXT).get(i);
-        requireMonitoring(scenario, OrchestrationSpec.of(deployment), check);
+        requireMonitoring(scenario, deployment.capability(CallGraph.Provider.class), check);
         if (gate instanceof TimeToPageThreshold time) {
           time.fault().ifPresent(id -> requireFault(scenario, id, check));
         }
@@ -48,8 +48,8 @@ public final class AlertGateSyntax implements ScenarioLanguagePlugin {
   }
 
   private static void requireMonitoring(
-      Scenario scenario, Optional<OrchestrationSpec> system, Value check) {
-    if (system.filter(OrchestrationSpec::isMonitored).isEmpty()) {
+      Scenario scenario, Optional<CallGraph.Provider> system, Value check) {
+    if (system.filter(CallGraph.Provider::isMonitored).isEmpty()) {
       throw check.error(
           system.isEmpty()
               ? scenario.system().protocol() + " has no monitoring"

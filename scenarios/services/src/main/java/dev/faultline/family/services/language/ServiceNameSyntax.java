@@ -1,6 +1,6 @@
 package dev.faultline.family.services.language;
 
-import dev.faultline.callgraph.PodNames;
+import dev.faultline.fault.PodNames;
 import dev.faultline.scenario.ScenarioLanguagePlugin;
 import dev.faultline.scenario.form.ExtraNodeNames;
 import dev.faultline.simulation.Deployment;
@@ -19,7 +19,7 @@ public final class ServiceNameSyntax implements ScenarioLanguagePlugin {
   }
 
   private static ExtraNodeNames names(OrchestrationSpec system) {
-    List<String> services = system.graph().services();
+    List<String> services = system.services().stream().map(NodeId::name).toList();
     return new ExtraNodeNames(
         system.infrastructure().stream().map(NodeId::name).toList(),
         services,

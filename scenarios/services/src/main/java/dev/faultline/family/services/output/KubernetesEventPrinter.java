@@ -1,11 +1,11 @@
 package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.ClusterLog;
-import dev.faultline.callgraph.ClusterLog.Binding;
 import dev.faultline.family.services.story.ClusterEventRepeats;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.output.terminal.Rows;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.ClusterLog.Binding;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NumberFormats;
@@ -36,9 +36,10 @@ record KubernetesEventPrinter(Rows rows, ClusterLog log) {
 
   /** Adds the pods that were on the hosts of each fault when it began. */
   void pods(RunResult result) {
+
     List<Line> all =
         result.faults().stream()
-            .flatMap(fault -> pods(fault, result.podsHit(fault)).stream())
+            .flatMap(fault -> pods(fault, log.podsHitBy(fault)).stream())
             .toList();
     write("pods hit", all.stream().limit(SHOWN_FAULTS), all.size());
   }

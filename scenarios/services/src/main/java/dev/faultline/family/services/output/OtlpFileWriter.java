@@ -1,9 +1,9 @@
 package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.CallGraph;
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
 import dev.faultline.output.record.JsonHelpers;
+import dev.faultline.protocols.services.callgraph.CallGraph;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.values.NodeId;
 import java.io.IOException;
 import java.io.Writer;

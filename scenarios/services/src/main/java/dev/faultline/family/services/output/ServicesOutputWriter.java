@@ -1,15 +1,17 @@
 package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.SampledTrace;
 import dev.faultline.metrics.FaultImpact;
-import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.output.record.JsonHelpers;
 import dev.faultline.output.record.RunFolder;
 import dev.faultline.output.record.RunOutputPlugin;
 import dev.faultline.protocols.services.BadShareEvaluated;
 import dev.faultline.protocols.services.BurnRateEvaluated;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.metrics.PagingReport;
+import dev.faultline.protocols.services.metrics.PagingReport.FaultPage;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NodeId;
@@ -35,19 +37,19 @@ public final class ServicesOutputWriter implements RunOutputPlugin {
 
   @Override
   public void writeMembers(JsonGenerator json, RunResult result) {
-    Optional<CallGraphFigures> figures = result.readings().callGraph();
+    Optional<CallGraphFigures> figures = CallGraphFigures.of(result.readings());
     if (figures.isEmpty()) {
       return;
     }
     json.writeName("podsHit");
-    JsonValues.value(json, podsHit(result));
+    JsonValues.value(json, podsHit(result, figures.get().cluster()));
     json.writeName("initialPods");
     JsonValues.value(json, initialPods(figures.get()));
     figures
         .get()
         .alerts()
         .ifPresent(alerts -> {
-          List<Alert> falsePages = result.paging().orElseThrow().falsePages();
+          List<Alert> falsePages = PagingReport.of(result.ending()).orElseThrow().falsePages();
           JsonHelpers.objects(
               json, "alerts", alerts, each -> alert(json, each, falsePages.contains(each)));
         });
@@ -79,10 +81,10 @@ public final class ServicesOutputWriter implements RunOutputPlugin {
     json.writeEndObject();
   }
 
-  private static List<PodHit> podsHit(RunResult result) {
+  private static List<PodHit> podsHit(RunResult result, ClusterLog log) {
     return result.faults().stream()
         .flatMap(fault ->
-            result.podsHit(fault).stream()
+            log.podsHitBy(fault).stream()
                 .map(pod -> new PodHit(fault.id(), pod.pod(), pod.host(), pod.isPrimary())))
         .toList();
   }
@@ -98,8 +100,7 @@ public final class ServicesOutputWriter implements RunOutputPlugin {
   @Override
   public Consumer<FaultImpact> faultMembers(JsonGenerator json, RunResult result) {
     Map<FaultImpact, FaultPage> pages = new HashMap<>();
-    result
-        .paging()
+    PagingReport.of(result.ending())
         .ifPresent(report -> report.faults().forEach(page -> pages.put(page.impact(), page)));
     return impact -> Optional.ofNullable(pages.get(impact)).ifPresent(page -> page(json, page));
   }
@@ -116,7 +117,7 @@ public final class ServicesOutputWriter implements RunOutputPlugin {
   public void writeFiles(Path folder, RunFolder.Contents contents) throws IOException {
     RunResult result = contents.run().result();
     List<SampledTrace> sampled =
-        result.readings().callGraph().map(CallGraphFigures::traces).orElse(List.of());
+        CallGraphFigures.of(result.readings()).map(CallGraphFigures::traces).orElse(List.of());
     if (!sampled.isEmpty()) {
       OtlpFileWriter.write(folder.resolve(OTLP_TRACES), sampled, result.seed());
     }

@@ -1,7 +1,5 @@
 package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.CallGraphFigures;
 import dev.faultline.check.Violation;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.output.terminal.Rows;
@@ -9,6 +7,9 @@ import dev.faultline.output.terminal.RunSummaryPlugin;
 import dev.faultline.output.terminal.TerminalStyle;
 import dev.faultline.protocols.services.BadShareEvaluated;
 import dev.faultline.protocols.services.BurnRateEvaluated;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.metrics.PagingReport;
 import dev.faultline.simulation.RunResult;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
@@ -24,7 +25,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
   @Override
   public void write(Position position, Rows rows, CompletedRun run, TerminalStyle ink) {
     RunResult result = run.result();
-    Optional<CallGraphFigures> figures = result.readings().callGraph();
+    Optional<CallGraphFigures> figures = CallGraphFigures.of(result.readings());
     if (figures.isEmpty()) {
       return;
     }
@@ -38,8 +39,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
       }
       case AFTER_IMPACT -> {
         burnRates(rows, result, figures.get().alerts().orElse(List.of()));
-        result
-            .paging()
+        PagingReport.of(result.ending())
             .ifPresent(report -> TimeToPagePrinter.write(rows, report, run.names(), ink));
       }
     }
@@ -47,9 +47,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
 
   @Override
   public void writeEvents(Rows rows, RunResult result) {
-    result
-        .readings()
-        .callGraph()
+    CallGraphFigures.of(result.readings())
         .ifPresent(figures -> new KubernetesEventPrinter(rows, figures.cluster()).events());
   }
 
@@ -57,7 +55,7 @@ public final class ServicesSummary implements RunSummaryPlugin {
   @Override
   public boolean latencyHidesLosses(CompletedRun run) {
     RunResult result = run.result();
-    return result.readings().callGraph().isPresent() && result.availability().share() < 1;
+    return CallGraphFigures.of(result.readings()).isPresent() && result.availability().share() < 1;
   }
 
   /** Says how near the burn-rate alerts came to paging, unless they did. */

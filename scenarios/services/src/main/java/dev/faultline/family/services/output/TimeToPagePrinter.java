@@ -1,13 +1,13 @@
 package dev.faultline.family.services.output;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.metrics.PagingReport;
-import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.metrics.TimeSinceFault;
 import dev.faultline.output.terminal.FaultImpactTable;
 import dev.faultline.output.terminal.MetricTable;
 import dev.faultline.output.terminal.Rows;
 import dev.faultline.output.terminal.TerminalStyle;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.metrics.PagingReport;
+import dev.faultline.protocols.services.metrics.PagingReport.FaultPage;
 import dev.faultline.values.AbbreviatedLists;
 import dev.faultline.values.NodeNames;
 import dev.faultline.values.NumberFormats;

@@ -2,8 +2,8 @@ package dev.faultline.family.services.page;
 
 import static dev.faultline.reports.page.ReportPageData.micros;
 
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.CallStats;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,7 +57,7 @@ record CallGraphData(
         new Totals(calls.calls(), calls.failed(), calls.attempts()));
   }
 
-  private static Alert alert(dev.faultline.callgraph.Alert alert) {
+  private static Alert alert(dev.faultline.protocols.services.callgraph.Alert alert) {
     return new Alert(alert.name(), alert.pages(), micros(alert.from()), micros(alert.to()));
   }
 }

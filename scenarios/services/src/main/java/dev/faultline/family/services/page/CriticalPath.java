@@ -1,7 +1,7 @@
 package dev.faultline.family.services.page;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

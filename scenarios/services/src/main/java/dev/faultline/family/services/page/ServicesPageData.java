@@ -1,6 +1,6 @@
 package dev.faultline.family.services.page;
 
-import dev.faultline.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
 import dev.faultline.reports.page.Packed;
 import dev.faultline.reports.page.PageRun;
 import dev.faultline.reports.page.ReportPagePlugin;
@@ -12,7 +12,7 @@ public final class ServicesPageData implements ReportPagePlugin {
 
   @Override
   public Map<String, Record> of(PageRun run, int share) {
-    Optional<CallGraphFigures> figures = run.account().result().readings().callGraph();
+    Optional<CallGraphFigures> figures = CallGraphFigures.of(run.account().result().readings());
     if (figures.isEmpty()) {
       return Map.of();
     }

@@ -2,8 +2,8 @@ package dev.faultline.family.services.page;
 
 import static dev.faultline.reports.page.ReportPageData.micros;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;

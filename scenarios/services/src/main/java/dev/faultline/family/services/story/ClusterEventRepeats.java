@@ -1,6 +1,6 @@
 package dev.faultline.family.services.story;
 
-import dev.faultline.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
 import dev.faultline.values.NumberFormats;
 
 /** Says how often an event of the cluster occurred. */

@@ -1,9 +1,9 @@
 package dev.faultline.family.services.story;
 
-import dev.faultline.callgraph.Alert;
-import dev.faultline.callgraph.CallGraphFigures;
-import dev.faultline.callgraph.ClusterEvent;
-import dev.faultline.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.Alert;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
 import dev.faultline.reports.story.RunExplainerPlugin;
 import dev.faultline.simulation.RunResult;
 import java.util.List;
@@ -19,12 +19,14 @@ public final class KubernetesEventExplainer implements RunExplainerPlugin {
 
   @Override
   public Optional<String> incomplete(RunResult result) {
-    return log(result).incomplete().stream().findFirst().map(ClusterEvent::text);
+    return ClusterLog.of(result.readings()).incomplete().stream()
+        .findFirst()
+        .map(ClusterEvent::text);
   }
 
   @Override
   public List<Cause> causes(RunResult result, long until) {
-    ClusterLog log = log(result);
+    ClusterLog log = ClusterLog.of(result.readings());
     Stream<Cause> events =
         Stream.concat(
             log.keyEvents(MAX_EVENTS, until).stream()
@@ -36,7 +38,10 @@ public final class KubernetesEventExplainer implements RunExplainerPlugin {
                     new Cause(
                         Math.max(event.first(), Math.min(event.last(), until)), text(event))));
     Stream<Cause> firstPage =
-        result.readings().callGraph().flatMap(CallGraphFigures::alerts).orElse(List.of()).stream()
+        CallGraphFigures.of(result.readings())
+            .flatMap(CallGraphFigures::alerts)
+            .orElse(List.of())
+            .stream()
             .filter(Alert::pages)
             .limit(1)
             .map(page -> new Cause(page.from(), "The alert " + page.name() + " pages"));
@@ -48,13 +53,9 @@ public final class KubernetesEventExplainer implements RunExplainerPlugin {
   public Optional<String> whyNotRecovered(RunResult result) {
     long late = (result.duration() + result.end()) / 2;
     boolean restartedLate =
-        log(result).events().stream()
+        ClusterLog.of(result.readings()).events().stream()
             .anyMatch(event -> event.kind() == ClusterEvent.Kind.RESTART && event.last() > late);
     return restartedLate ? Optional.of(RESTART_REASON) : Optional.empty();
-  }
-
-  private static ClusterLog log(RunResult result) {
-    return result.readings().callGraph().map(CallGraphFigures::cluster).orElse(ClusterLog.EMPTY);
   }
 
   private static String text(ClusterEvent event) {

@@ -2,9 +2,9 @@ package dev.faultline.family.services.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
 import dev.faultline.family.services.page.CriticalPath.Segment;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.values.Hash;
 import dev.faultline.values.NodeId;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.faultline.family.services.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.metrics.PagingReport;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class BurnRateAndFalsePagesTest {
             "faults=[{ at: 10s, " + fault + " }]",
             other);
     assertThat(run.times(ServicesFact.AlertFired.class)).isNotEmpty();
-    return run.result().paging().orElseThrow().falsePages().size();
+    return PagingReport.of(run.result().ending()).orElseThrow().falsePages().size();
   }
 
   @Test

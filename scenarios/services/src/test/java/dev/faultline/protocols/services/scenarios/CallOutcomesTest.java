@@ -3,10 +3,11 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.callgraph.CallStats;
-import dev.faultline.callgraph.SampledTrace;
-import dev.faultline.callgraph.Span;
 import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
+import dev.faultline.protocols.services.callgraph.SampledTrace;
+import dev.faultline.protocols.services.callgraph.Span;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -173,7 +174,8 @@ class CallOutcomesTest {
 
     assertThat(run.edge("middle", "last").attempts())
         .isGreaterThan(2 * run.edge("middle", "last").calls());
-    assertThat(run.result().readings().callGraph().orElseThrow().alerts().orElseThrow()).isEmpty();
+    assertThat(CallGraphFigures.of(run.result().readings()).orElseThrow().alerts().orElseThrow())
+        .isEmpty();
   }
 
   @Test
@@ -344,7 +346,7 @@ class CallOutcomesTest {
             ".last={ replicas: 2, endpoints: { get: { wait: 40ms } } }",
             ".middle.edges.last.hedging={ after: 10ms, attempts: 2 }");
 
-    assertThat(run.result().readings().callGraph().orElseThrow().traces())
+    assertThat(CallGraphFigures.of(run.result().readings()).orElseThrow().traces())
         .flatMap(SampledTrace::spans)
         .map(Span::error)
         .containsOnly("", "cancelled");
@@ -387,7 +389,7 @@ class CallOutcomesTest {
             ".api.endpoints.get.wait=1s",
             "faults=[{ at: 5s, for: 0s, kill: { target: api } }]");
 
-    assertThat(run.result().readings().callGraph().orElseThrow().traces())
+    assertThat(CallGraphFigures.of(run.result().readings()).orElseThrow().traces())
         .map(trace -> trace.root().error())
         .contains("connection reset")
         .doesNotContain("timed out");

@@ -3,10 +3,11 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.fault.FaultSpan;
-import dev.faultline.metrics.PagingReport.FaultPage;
 import dev.faultline.protocols.services.ServicesFact.PodScheduled;
+import dev.faultline.protocols.services.callgraph.CallStats;
+import dev.faultline.protocols.services.metrics.PagingReport;
+import dev.faultline.protocols.services.metrics.PagingReport.FaultPage;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +101,7 @@ class FaultsOnContainersTest {
             "faults=[{ at: 1m, for: 3m, errors: { target: api } },"
                 + " { at: 4m, for: 10s, crash: { target: monitoring } },"
                 + " { at: 15m, for: 1m, errors: { target: api, share: 5% } }]");
-    List<FaultPage> pages = run.result().paging().orElseThrow().faults();
+    List<FaultPage> pages = PagingReport.of(run.result().ending()).orElseThrow().faults();
     assertThat(pages.getFirst().page()).isPresent();
     assertThat(pages.getLast().page()).isEmpty();
   }

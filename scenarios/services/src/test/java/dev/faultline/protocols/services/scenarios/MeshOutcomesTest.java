@@ -2,8 +2,8 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.history.Outcome;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;

@@ -2,12 +2,13 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.CallGraphFigures.ServiceFigures;
-import dev.faultline.callgraph.CallStats;
-import dev.faultline.callgraph.ClusterEvent;
 import dev.faultline.check.FactObserver;
 import dev.faultline.history.Outcome;
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures.ServiceFigures;
+import dev.faultline.protocols.services.callgraph.CallStats;
+import dev.faultline.protocols.services.callgraph.ClusterEvent;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.RunResult;
@@ -86,11 +87,11 @@ final class ObservedRun {
   }
 
   ServiceFigures service(String name) {
-    return result.readings().callGraph().orElseThrow().service(name).orElseThrow();
+    return CallGraphFigures.of(result.readings()).orElseThrow().service(name).orElseThrow();
   }
 
   CallStats edge(String from, String to) {
-    return result.readings().callGraph().orElseThrow().edge(from, to).orElseThrow();
+    return CallGraphFigures.of(result.readings()).orElseThrow().edge(from, to).orElseThrow();
   }
 
   /** Returns four standard deviations of the number of hits in independent trials. */
@@ -100,7 +101,7 @@ final class ObservedRun {
 
   /** Returns the texts of the cluster's events, in the order of their first occurrence. */
   List<String> clusterEvents() {
-    return result.readings().callGraph().orElseThrow().cluster().events().stream()
+    return CallGraphFigures.of(result.readings()).orElseThrow().cluster().events().stream()
         .map(ClusterEvent::text)
         .toList();
   }

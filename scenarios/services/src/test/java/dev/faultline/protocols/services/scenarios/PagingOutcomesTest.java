@@ -2,7 +2,7 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.metrics.PagingReport;
+import dev.faultline.protocols.services.metrics.PagingReport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +72,7 @@ class PagingOutcomesTest {
   }
 
   private static double timeToPage(ObservedRun run) {
-    PagingReport paging = run.result().paging().orElseThrow();
+    PagingReport paging = PagingReport.of(run.result().ending()).orElseThrow();
     assertThat(paging.falsePages()).isEmpty();
     return paging.faults().getFirst().nanos().orElseThrow() / 1e9;
   }

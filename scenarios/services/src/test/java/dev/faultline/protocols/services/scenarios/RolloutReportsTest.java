@@ -2,9 +2,10 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.callgraph.ClusterLog;
-import dev.faultline.callgraph.ClusterLog.Binding;
 import dev.faultline.figures.Problem;
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
+import dev.faultline.protocols.services.callgraph.ClusterLog;
+import dev.faultline.protocols.services.callgraph.ClusterLog.Binding;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,7 +42,7 @@ class RolloutReportsTest {
             SCENARIO,
             ".app.replicas=" + replicas,
             ".app.topologySpreadConstraints=[{ topologyKey: kubernetes.io/hostname }]");
-    ClusterLog log = run.result().readings().callGraph().orElseThrow().cluster();
+    ClusterLog log = CallGraphFigures.of(run.result().readings()).orElseThrow().cluster();
     List<String> hosts =
         log.bindings().stream()
             .filter(pod -> pod.to() == Long.MAX_VALUE)

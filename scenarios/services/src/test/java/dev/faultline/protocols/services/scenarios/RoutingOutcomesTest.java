@@ -4,8 +4,8 @@ import static dev.faultline.protocols.services.scenarios.ObservedRun.binomialMar
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.protocols.services.ServicesFact;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;

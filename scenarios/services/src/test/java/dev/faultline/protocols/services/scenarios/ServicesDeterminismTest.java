@@ -2,6 +2,7 @@ package dev.faultline.protocols.services.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.protocols.services.callgraph.CallGraphFigures;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.file.ScenarioWriter;
 import dev.faultline.simulation.RunResult;
@@ -57,7 +58,8 @@ class ServicesDeterminismTest {
     RunResult again = run("seed=1");
 
     assertThat(again.fingerprint()).isEqualTo(first.fingerprint());
-    assertThat(again.readings().callGraph()).isEqualTo(first.readings().callGraph());
+    assertThat(CallGraphFigures.of(again.readings()))
+        .isEqualTo(CallGraphFigures.of(first.readings()));
     assertThat(run("seed=2").fingerprint()).isNotEqualTo(first.fingerprint());
   }
 
@@ -66,8 +68,8 @@ class ServicesDeterminismTest {
     RunResult untraced = run("system.config.traceSampling=0%");
     RunResult traced = run("system.config.traceSampling=100%");
 
-    assertThat(untraced.readings().callGraph().orElseThrow().traces()).isEmpty();
-    assertThat(traced.readings().callGraph().orElseThrow().traces()).isNotEmpty();
+    assertThat(CallGraphFigures.of(untraced.readings()).orElseThrow().traces()).isEmpty();
+    assertThat(CallGraphFigures.of(traced.readings()).orElseThrow().traces()).isNotEmpty();
     assertThat(traced.fingerprint()).isEqualTo(untraced.fingerprint());
     assertThat(traced.events()).isEqualTo(untraced.events());
   }

@@ -3,10 +3,10 @@ package dev.faultline.protocols.services.scenarios;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.faultline.callgraph.CallStats;
 import dev.faultline.protocols.services.ServicesFact.PrimaryPromoted;
 import dev.faultline.protocols.services.ServicesFact.ProbeFailed;
 import dev.faultline.protocols.services.ServicesFact.RolloutCompleted;
+import dev.faultline.protocols.services.callgraph.CallStats;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

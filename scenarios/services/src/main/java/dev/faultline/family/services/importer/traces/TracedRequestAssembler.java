@@ -1,10 +1,10 @@
 package dev.faultline.family.services.importer.traces;
 
-import dev.faultline.callgraph.CallGraph;
 import dev.faultline.family.services.importer.traces.RecordedSpan.Kind;
 import dev.faultline.family.services.importer.traces.SpanAccounting.Owner;
 import dev.faultline.family.services.importer.traces.TracedRequest.Address;
 import dev.faultline.family.services.importer.traces.TracedRequest.Attempt;
+import dev.faultline.protocols.services.callgraph.CallGraph;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

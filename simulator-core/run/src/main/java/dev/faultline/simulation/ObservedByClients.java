@@ -1,7 +1,0 @@
-package dev.faultline.simulation;
-
-/**
- * A {@link Deployment} that is judged by what its clients see. A run of it without clients and
- * without any other check is undecided, although no node has failed.
- */
-public interface ObservedByClients {}
