@@ -128,6 +128,70 @@ class HiddenFailureLawTest {
     assertEnds(run(yaml + "checks: [{ availability: { atLeast: " + limit + " } }]"), exit, words);
   }
 
+  /** The subscriber loses the 3 s of 60 s in which it is down. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          availability: { atLeast: 90% }                 | 0
+          availability: { atLeast: 90%, during: faults } | 2
+          availability: { atLeast: 90%, window: 10s }    | 2
+          availability: { atLeast: 50%, window: 10s }    | 0
+          requestsLost: '<= 20'                          | 2
+          requestsLost: '<= 200'                         | 0
+          timeToRecover: '< 2s'                          | 2
+          timeToRecover: '< 6s'                          | 0
+          errorBudget: '< 0.01%'                         | 2
+          errorBudget: '< 1%'                            | 0
+          """)
+  void lostMessagesCountInThePeriodThatAGateJudges(String gate, int exit) throws IOException {
+    String yaml =
+        LOST_MESSAGES.replace("for: 8s", "for: 3s").replace("20s", "60s")
+            + "slo: { availability: 99.9% }\n";
+
+    assertEnds(
+        run(yaml + "checks: [{ " + gate + " }]"),
+        exit,
+        exit == 0 ? "PASS" : "messages were lost, which");
+  }
+
+  /** 1.6 % of the operations fail, and 8.2 % of the others lose their message. */
+  @ParameterizedTest
+  @CsvSource({"91%, 2, messages were lost", "90%, 0, PASS"})
+  void failedOperationsAndLostMessagesAddUp(String limit, int exit, String words)
+      throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system:
+          protocol: mqtt
+          config: { qos: 0, cleanSession: true, keepAlive: 2s, reconnectBackoff: 1s..2s }
+        network: { tcp: true }
+        workload: { clients: 2, rate: 50/s }
+        faults: [{ at: 5s, for: 3s, crash: { target: b1 } }]
+        checks: [{ availability: { atLeast: %s } }]
+        """;
+
+    assertEnds(run(yaml.formatted(limit)), exit, words);
+  }
+
+  @Test
+  void aMessageThatIsLostWithItsDeviceDoesNotCountAgainstAvailability() throws IOException {
+    String yaml =
+        """
+        seed: 11
+        duration: 20s
+        system: { protocol: mqtt, config: { qos: 0 } }
+        network: { latency: 20ms..80ms, tcp: true }
+        workload: { clients: 4, rate: 20/s }
+        faults: [{ at: 10s, for: 1s, crash: { target: c1 } }]
+        checks: [{ availability: { atLeast: 99.9% } }]
+        """;
+
+    assertEnds(run(yaml), 0, "1 message was lost");
+  }
+
   @Test
   void theSummaryNamesTheChecksThatNeedTheRecoveryPhase() throws IOException {
     String yaml =
@@ -137,7 +201,7 @@ class HiddenFailureLawTest {
     assertEnds(
         run(yaml + "recovery: false"),
         0,
-        "recovery: false leaves out two-phase-commit/nobody-in-doubt");
+        "recovery: false leaves out liveness, two-phase-commit/nobody-in-doubt");
   }
 
   @ParameterizedTest

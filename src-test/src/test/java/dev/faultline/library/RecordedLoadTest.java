@@ -32,6 +32,9 @@ class RecordedLoadTest {
   @ValueSource(
       strings = {
         "run --set workload.rate=900/s",
+        "run --set workload.mix={\"put\":100%}",
+        "run --set workload.keys.count=1",
+        "run --set workload.clients=200",
         "fuzz --seeds 1 --set workload.rate=900/s",
         "sweep --seeds 1 --vary workload.rate=5/s,900/s"
       })

@@ -18,6 +18,7 @@ import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.MetricCollectorLookup;
 import dev.faultline.simulation.Retention;
 import dev.faultline.simulation.UnlistedChecks;
+import dev.faultline.simulation.capability.ScriptedRecovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -87,7 +88,11 @@ final class CheckDiagnostics {
             .filter(check -> !available.usual(HealingPolicy.NONE).contains(check))
             .filter(check -> !scenario.checks().contains(check))
             .map(Check::name);
-    List<String> names = Stream.concat(models, invariants).toList();
+    boolean promisesProgress =
+        scenario.workload().isPresent()
+            && run.deployment().capability(ScriptedRecovery.class).isEmpty();
+    Stream<String> liveness = promisesProgress ? Stream.of("liveness") : Stream.empty();
+    List<String> names = Stream.of(liveness, models, invariants).flatMap(each -> each).toList();
     return names.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -145,7 +145,7 @@ public final class Measurements {
 
   public List<Problem> problems() {
     return problems.stream()
-        .filter(problem -> problem.unseenLoss().filter(Problem.UnseenLoss::isExpected).isEmpty())
+        .filter(problem -> problem.unseenLoss().filter(UnseenLoss::isExpected).isEmpty())
         .toList();
   }
 

@@ -21,18 +21,6 @@ public final class Problem {
   private final Optional<Count> count;
   private final Optional<UnseenLoss> unseenLoss;
 
-  /**
-   * The size of a loss that occurs after the clients' operations have succeeded.
-   *
-   * @param share the part of the load that it affected
-   * @param outageNanos the longest time in which the system did no work; 0 if it is no outage
-   * @param figures those with which a gate can limit it
-   * @param isExpected whether faults usually cause such a loss, so that it matters only to gates
-   */
-  @API(status = API.Status.INTERNAL)
-  public record UnseenLoss(
-      double share, long outageNanos, List<Metric> figures, boolean isExpected) {}
-
   /** The parts of a summary such as {@code 3 results were lost}. */
   record Count(long amount, String noun, String fate) {
     String summary() {

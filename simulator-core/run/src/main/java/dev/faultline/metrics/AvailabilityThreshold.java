@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.check.Verdict;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.history.ClassCounts;
 import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.OperationClass;
@@ -28,7 +29,7 @@ import java.util.function.LongPredicate;
  */
 @About("The minimum share of operations that must succeed.")
 public record AvailabilityThreshold(Share atLeast, Optional<String> of)
-    implements Gate, StatedLimit {
+    implements Gate, StatedLimit, LossSensitiveGate {
   public AvailabilityThreshold(Share atLeast) {
     this(atLeast, Optional.empty());
   }
@@ -80,6 +81,18 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
         () ->
             missingEvidence(served, omitted.measured(), omitted)
                 .or(() -> MissingEvidence.faultAmidRefusals(ending)));
+  }
+
+  @Override
+  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+    return served(ClientStatistics.of(ending))
+        .filter(all -> isMissedWith(loss, all.share(), new Span(0, ending.duration())))
+        .isPresent();
+  }
+
+  /** Like {@link #isMissedWith(UnseenLoss, Ending)}, for a period with this share of successes. */
+  boolean isMissedWith(UnseenLoss loss, double served, Span span) {
+    return served * (1 - loss.extent().shareBetween(span.from(), span.to())) < atLeast.value();
   }
 
   @Override

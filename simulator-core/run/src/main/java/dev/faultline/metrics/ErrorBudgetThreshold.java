@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.metrics.ErrorBudget.Usage;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
@@ -12,7 +13,8 @@ import java.util.function.LongPredicate;
 /** A gate on the share of the {@link ErrorBudget} that each {@link Incident} uses. */
 @About(
     "A limit on the share of the SLO's error budget that a fault uses, or faults without a recovery between them.")
-public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedLimit.OfThreshold {
+public record ErrorBudgetThreshold(Threshold threshold)
+    implements Gate, StatedLimit.OfThreshold, LossSensitiveGate {
   public static final String KEY = "errorBudget";
 
   private record Measured(Incident incident, Usage usage) {}
@@ -65,16 +67,28 @@ public record ErrorBudgetThreshold(Threshold threshold) implements Gate, StatedL
       return ThresholdResultBuilder.undecided(
           words + "; its errors had not stopped when the run ended or the next fault began");
     }
-    LongPredicate isMissedWith =
-        lost ->
-            threshold.admits(0)
-                && !threshold.admits((double) (usage.operations() + lost) / budget.operations());
+    LongPredicate isMissedWith = lost -> isExceededBy(usage.operations() + lost, budget);
     return ThresholdResultBuilder.undecidedIf(
         ThresholdResultBuilder.judgement(
             name(), !misses(usage), budget.faults(), words, threshold.toString(), ending),
         () ->
             MissingEvidence.unattributedLosses(ending, isMissedWith)
                 .or(() -> MissingEvidence.faultAmidRefusals(ending)));
+  }
+
+  @Override
+  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+    ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
+    long worst =
+        Incident.of(ending).stream()
+            .mapToLong(each -> budget.usedBy(each).operations())
+            .max()
+            .orElse(0);
+    return isExceededBy(worst + LossSensitiveGate.operations(loss, ending), budget);
+  }
+
+  private boolean isExceededBy(long badOperations, ErrorBudget budget) {
+    return threshold.admits(0) && !threshold.admits((double) badOperations / budget.operations());
   }
 
   private static String inPercent(double share) {

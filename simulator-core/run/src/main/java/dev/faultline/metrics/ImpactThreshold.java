@@ -6,6 +6,7 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.figures.LazyMeasurements;
 import dev.faultline.figures.LazyMeasurements.WriteMetrics;
 import dev.faultline.figures.Metric;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.DegradedPeriod;
 import dev.faultline.servicelevel.ServiceLevels;
@@ -101,7 +102,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
    * applies to what no fault caused, such as an outage after a spike of load.
    */
   @About("A limit on the time from a fault's start until service recovers; applies to each fault.")
-  record TimeToRecover(Threshold threshold) implements ImpactThreshold {
+  record TimeToRecover(Threshold threshold) implements ImpactThreshold, LossSensitiveGate {
 
     public TimeToRecover {
       threshold.require(Threshold.Unit.DURATION);
@@ -162,6 +163,11 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
           judgement, () -> threshold.admits(0) ? missingEvidence(ending) : Optional.empty());
     }
 
+    @Override
+    public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+      return threshold.admits(0) && !threshold.admits((double) loss.outageNanos());
+    }
+
     private Optional<String> missingEvidence(Ending ending) {
       return new FaultTimeCaveatFinder(threshold, ending)
           .missingEvidence(impact -> true)
@@ -215,7 +221,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
   /** A gate on the number of operations that were lost to the worst {@link Incident}. */
   @About(
       "A limit on the number of operations lost to the worst fault, or to faults without a recovery between them.")
-  record RequestsLost(Threshold threshold) implements ImpactThreshold {
+  record RequestsLost(Threshold threshold) implements ImpactThreshold, LossSensitiveGate {
     public RequestsLost {
       threshold.require(Threshold.Unit.NUMBER);
     }
@@ -245,6 +251,14 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
       return ThresholdResultBuilder.undecidedIf(
           count(this, ending, worst.lost(), "requests lost to " + worst.name()),
           () -> threshold.admits(0) ? missingEvidence(incidents, worst, ending) : Optional.empty());
+    }
+
+    @Override
+    public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+      long worst = Incident.of(ending).stream().mapToLong(Incident::lost).max().orElse(0);
+      return loss.kind() == UnseenLoss.Kind.DISCARDED
+          && threshold.admits(0)
+          && !threshold.admits((double) (worst + LossSensitiveGate.operations(loss, ending)));
     }
 
     private Optional<String> missingEvidence(

@@ -3,7 +3,7 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.figures.Metric;
-import dev.faultline.figures.Problem;
+import dev.faultline.figures.UnseenLoss;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,16 +35,15 @@ public final class ServiceLevelGates {
 
   private static Optional<String> unseenLoss(
       Validation check, List<Validation> all, Ending ending) {
-    Validation gate = WindowedThreshold.unscoped(check);
-    if (!(gate instanceof AvailabilityThreshold || gate instanceof ImpactThreshold.TimeToRecover)) {
+    if (!(check instanceof LossSensitiveGate gate)) {
       return Optional.empty();
     }
     return ending.readings().measurements().unseenLosses().stream()
         .filter(problem ->
             problem
                 .unseenLoss()
-                .filter(loss ->
-                    exceeds(loss, gate) && all.stream().noneMatch(other -> limits(other, loss)))
+                .filter(loss -> all.stream().noneMatch(other -> limits(other, loss)))
+                .filter(loss -> gate.isMissedWith(loss, ending))
                 .isPresent())
         .findFirst()
         .map(problem ->
@@ -53,19 +52,10 @@ public final class ServiceLevelGates {
                 + MetricThreshold.yaml(problem.metric(), problem.limit()));
   }
 
-  /** Only a loss that is no outage consists of acknowledged writes. */
-  private static boolean limits(Validation gate, Problem.UnseenLoss loss) {
+  /** Returns whether a gate is on the loss itself. */
+  private static boolean limits(Validation gate, UnseenLoss loss) {
     return gate instanceof MetricThreshold figure
         ? loss.figures().stream().map(Metric::key).anyMatch(figure.metricKey()::equals)
-        : gate instanceof ImpactThreshold.WritesLost && loss.outageNanos() == 0;
-  }
-
-  private static boolean exceeds(Problem.UnseenLoss loss, Validation gate) {
-    return switch (gate) {
-      case AvailabilityThreshold availability -> 1 - loss.share() < availability.atLeast().value();
-      case ImpactThreshold.TimeToRecover recovery ->
-          loss.outageNanos() > 0 && !recovery.threshold().admits((double) loss.outageNanos());
-      default -> false;
-    };
+        : gate instanceof ImpactThreshold.WritesLost && loss.kind() == UnseenLoss.Kind.DISCARDED;
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.check.Ending;
 import dev.faultline.check.Validation;
 import dev.faultline.check.Verdict;
 import dev.faultline.check.WorstSpan;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.values.Require;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param window the length of the sliding window; empty for the impact period of each fault
  */
 public record WindowedThreshold(Validation gate, Optional<Duration> window)
-    implements Gate, StatedLimit {
+    implements Gate, StatedLimit, LossSensitiveGate {
   /** A window slides by its length in this many steps, so no boundary splits an incident. */
   private static final int STEPS = 10;
 
@@ -104,6 +105,16 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
                     window.isPresent()
                         ? Optional.empty()
                         : faults(reader, ending).missingEvidence()));
+  }
+
+  @Override
+  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+    if (!(gate instanceof AvailabilityThreshold availability)) {
+      return false;
+    }
+    SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit(ending), ending);
+    return read(spans(reader, ending), reader::read).stream()
+        .anyMatch(each -> availability.isMissedWith(loss, each.getValue().figure(), each.getKey()));
   }
 
   @Override

@@ -114,7 +114,11 @@ public record ProtocolSwitchOverrides(
         .workload()
         .filter(load -> !usual.equals(Optional.of(load.service())))
         .map(load ->
-            List.of("workload.service=" + load.service(), "workload.clients=" + load.clients()))
+            // A stored run states its clients, and refuses an override of them.
+            original.isStored()
+                ? List.of("workload.service=" + load.service())
+                : List.of(
+                    "workload.service=" + load.service(), "workload.clients=" + load.clients()))
         .orElse(List.of());
   }
 

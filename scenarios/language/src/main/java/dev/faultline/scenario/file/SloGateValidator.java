@@ -38,7 +38,8 @@ final class SloGateValidator {
   private static final List<String> SUCCESSES =
       List.of(OperationClass.SUCCEEDED.key(), BusinessOutcome.COMPLETED.key());
 
-  private static final List<String> LOAD_KEYS = List.of("rate", "arrivals", "think");
+  private static final List<String> LOAD_KEYS =
+      List.of("clients", "rate", "arrivals", "think", "work", "keys", "mix");
 
   private SloGateValidator() {}
 

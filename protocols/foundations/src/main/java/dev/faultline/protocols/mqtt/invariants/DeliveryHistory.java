@@ -11,6 +11,7 @@ import dev.faultline.protocols.mqtt.Packet.SubAck;
 import dev.faultline.trace.Fact;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NodeIdMap;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ public final class DeliveryHistory {
   private static final class Lifetime {
     boolean hasEnded;
     long endedAt;
+    boolean endedByCrash;
 
     void end(long time) {
       if (!hasEnded) {
@@ -35,6 +37,12 @@ public final class DeliveryHistory {
       }
     }
   }
+
+  /**
+   * Like an operation that its client's crash interrupts, a message this recent is not held against
+   * the system.
+   */
+  private static final long IN_FLIGHT_NANOS = Duration.ofSeconds(1).toNanos();
 
   private static final class ClientState {
     int subscriberIndex = -1;
@@ -78,6 +86,15 @@ public final class DeliveryHistory {
       return published.time();
     }
 
+    public NodeId subscriber() {
+      return subscriber;
+    }
+
+    /** Returns whether the device saw success. */
+    public boolean isCompleted() {
+      return isCompleted;
+    }
+
     public boolean wasDropped() {
       return dropped != null;
     }
@@ -111,6 +128,15 @@ public final class DeliveryHistory {
               .min()
               .orElse(0);
       return Math.max(publishedAt(), ended);
+    }
+
+    /** Returns whether it is missing because its device crashed just after sending it at QoS 0. */
+    public boolean wasLostWithDevice() {
+      return isMissing()
+          && firstHop != null
+          && firstHop.endedByCrash
+          && firstHop.endedAt == lostAt()
+          && lostAt() - publishedAt() <= IN_FLIGHT_NANOS;
     }
 
     private boolean isAwaited() {
@@ -258,6 +284,11 @@ public final class DeliveryHistory {
 
   private Optional<Delivery> find(ApplicationMessage message, NodeId subscriber) {
     return of(message).stream().skip(client(subscriber).subscriberIndex).findFirst();
+  }
+
+  public void crashed(NodeId node, long time) {
+    client(node).connection.endedByCrash = true;
+    disconnected(node, time);
   }
 
   public void disconnected(NodeId node, long time) {

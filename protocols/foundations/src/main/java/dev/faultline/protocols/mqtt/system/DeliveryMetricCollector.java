@@ -170,7 +170,7 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
       }
       case Crashed() -> {
         subscribedSinceStart.remove(node);
-        history.disconnected(node, time);
+        history.crashed(node, time);
         if (node.equals(broker)) {
           cutOffByRestart.addAll(subscribed);
         }
@@ -222,18 +222,18 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
   }
 
   private List<Problem> problems(long lost, long dropped, long duplicates, long end) {
-    long due = history.all().size();
+
     Optional<Problem> loss =
         LOST.problemIfAny(lost, "message", "lost")
             .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))
             // An operation ends at the broker, so it succeeds even if its message is lost later.
             .map(problem ->
                 problem.withUnseenLoss(
-                    new Problem.UnseenLoss(
-                        (double) lost / (double) due,
-                        0,
-                        lost == dropped ? List.of(LOST, SHARE, DROPPED) : List.of(LOST, SHARE),
-                        /* isExpected= */ false)));
+                    new LostDeliveries(history.all())
+                        .asUnseenLoss(
+                            lost == dropped
+                                ? List.of(LOST, SHARE, DROPPED)
+                                : List.of(LOST, SHARE))));
     Optional<Problem> wait =
         Optional.of(delay.nanos())
             .filter(nanos -> ProblemThresholds.isMost(nanos, Math.min(end, to) - from))

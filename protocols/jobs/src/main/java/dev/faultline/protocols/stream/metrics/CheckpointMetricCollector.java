@@ -6,6 +6,7 @@ import dev.faultline.figures.MetricValue;
 import dev.faultline.figures.Panel;
 import dev.faultline.figures.Problem;
 import dev.faultline.figures.ProblemThresholds;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.protocols.stream.StreamFact.CheckpointAborted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointCompleted;
 import dev.faultline.protocols.stream.StreamFact.CheckpointTriggered;
@@ -173,20 +174,24 @@ final class CheckpointMetricCollector {
                   failure.orElse(
                       "the job was down for " + Durations.words(Duration.ofNanos(total))))
               .withLimitBelow(nanos)
-              .withUnseenLoss(unseenLoss(nanos, end, isExpected));
+              .withUnseenLoss(unseenLoss(end, isExpected));
         });
   }
 
   /** The clients write to the input topic, so their operations succeed while the job is down. */
-  private Problem.UnseenLoss unseenLoss(double downtime, long end, boolean isExpected) {
-    long open = running ? 0 : period.overlap(stateSince, end);
-    return new Problem.UnseenLoss(
-        downtime / (double) period.overlap(0, end),
+  private UnseenLoss unseenLoss(long end, boolean isExpected) {
+    return new UnseenLoss(
+        UnseenLoss.Kind.DOWNTIME,
+        (from, to) -> shareDown(period.within(from, Math.min(to, end))),
         job.permanentFailure().isPresent()
             ? Long.MAX_VALUE
-            : endedOutages().reduce(open, Math::max),
+            : outages(period.until(end)).max().orElse(0),
         List.of(DOWNTIME),
         isExpected);
+  }
+
+  private double shareDown(MeasuredPeriod part) {
+    return (double) outages(part).sum() / Math.max(1, part.to() - part.from());
   }
 
   private Optional<String> describeFailure(long end) {
@@ -199,11 +204,16 @@ final class CheckpointMetricCollector {
         : Optional.empty();
   }
 
-  private LongStream endedOutages() {
-    return states.stream()
-        .skip(1)
-        .filter(each -> each.kind().equals(NOT_RUNNING))
-        .mapToLong(each -> period.overlap(each.from(), each.to()));
+  /** Returns how long each outage of the job lasted within a period. */
+  private LongStream outages(MeasuredPeriod part) {
+    LongStream ended =
+        states.stream()
+            .skip(1)
+            .filter(each -> each.kind().equals(NOT_RUNNING))
+            .mapToLong(each -> part.overlap(each.from(), each.to()));
+    return running
+        ? ended
+        : LongStream.concat(ended, LongStream.of(part.overlap(stateSince, part.to())));
   }
 
   /** The time before the job first runs is not downtime. */
@@ -211,12 +221,10 @@ final class CheckpointMetricCollector {
     if (states.isEmpty()) {
       return DOWNTIME.unmeasured("the job did not start during the load");
     }
-    long nanos = endedOutages().sum();
+    long nanos = outages(period.until(end)).sum();
     return running
         ? DOWNTIME.exactly(nanos)
-        : DOWNTIME.atLeast(
-            (double) (nanos + period.overlap(stateSince, end)),
-            "the job was down when the load ended");
+        : DOWNTIME.atLeast((double) nanos, "the job was down when the load ended");
   }
 
   private static MetricValue duration(Panel.Interval longest) {

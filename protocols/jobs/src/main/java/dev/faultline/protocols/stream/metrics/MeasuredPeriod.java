@@ -14,4 +14,9 @@ record MeasuredPeriod(long from, long to) {
   MeasuredPeriod until(long end) {
     return new MeasuredPeriod(from, Math.min(to, end));
   }
+
+  /** Returns the part of this period that lies between two times. */
+  MeasuredPeriod within(long start, long end) {
+    return new MeasuredPeriod(Math.max(from, start), Math.min(to, end));
+  }
 }
