@@ -78,7 +78,11 @@ public sealed interface Tree {
   }
 
   /** A key and its value; the position is that of the key. */
-  record Entry(String key, Tree value, Place place) {}
+  record Entry(String key, Tree value, Place place, EntryLayout layout) {
+    public Entry(String key, Tree value, Place place) {
+      this(key, value, place, EntryLayout.AUTOMATIC);
+    }
+  }
 
   static Scalar text(String text) {
     return new Scalar(text, Kind.TEXT, Place.NOWHERE);

@@ -1,16 +1,23 @@
 package dev.faultline.scenario.tree;
 
+import dev.faultline.scenario.tree.EntryLayout.Style;
 import dev.faultline.scenario.tree.Tree.Entry;
 import dev.faultline.scenario.tree.Tree.Kind;
 import dev.faultline.scenario.tree.Tree.Mapping;
 import dev.faultline.scenario.tree.Tree.Scalar;
 import dev.faultline.scenario.tree.Tree.Sequence;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Prints trees as YAML: in flow style if a line suffices, and lists of mappings one per line. */
+/**
+ * Prints trees as YAML: in flow style if a line suffices, and lists of mappings one per line,
+ * unless the {@link EntryLayout} of an entry says otherwise.
+ */
 public final class YamlPrinter {
   private static final int WIDTH = 120;
 
@@ -18,6 +25,8 @@ public final class YamlPrinter {
   private static final int MAX_IMPLICIT_KEY = 1000;
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
+
+  private static final Pattern PATH = Pattern.compile(WORD + "/[A-Za-z0-9_-]+");
 
   /** Matches text that needs no quotes in flow style. */
   private static final Pattern PLAIN_IN_FLOW =
@@ -50,39 +59,93 @@ public final class YamlPrinter {
   }
 
   private void entry(Entry entry, int indent) {
+    EntryLayout layout = entry.layout();
     String margin = " ".repeat(indent);
-    out.append(margin).append(key(entry, "\n" + margin)).append(':');
-    value(entry.value(), indent);
+    commentLines(layout.above(), margin);
+    // Files that are laid out for editing spell a key such as web/default as users do.
+    boolean isPath =
+        layout.style() != Style.AUTOMATIC
+            && entry.key().length() <= MAX_IMPLICIT_KEY
+            && PATH.matcher(entry.key()).matches();
+    out.append(margin).append(isPath ? entry.key() : key(entry, "\n" + margin)).append(':');
+    value(entry.value(), layout, indent);
+    commentLines(layout.below(), margin);
   }
 
   /** Prints the value of a key that has just been printed. */
-  private void value(Tree value, int indent) {
-    if (value instanceof Scalar scalar) {
-      out.append(' ').append(scalar(scalar, indent == 0 ? PLAIN : PLAIN_IN_FLOW)).append('\n');
+  private void value(Tree value, EntryLayout layout, int indent) {
+    Optional<String> line = oneLine(value, layout.style(), indent);
+    line.ifPresent(text -> out.append(' ').append(text));
+    endLine(layout.comment());
+    if (line.isPresent()) {
       return;
     }
-
-    int column = out.length() - (out.lastIndexOf("\n") + 1);
-    if (!isTable(value) && !hasLongList(value)) {
-      String line = inLine(value);
-      if (column + 1 + line.length() <= WIDTH) {
-        out.append(' ').append(line).append('\n');
-        return;
-      }
-    }
-    out.append('\n');
     switch (value) {
       case Mapping mapping -> mapping.entries().forEach(entry -> entry(entry, indent + 2));
-      case Sequence sequence -> sequence.items().forEach(item -> item(item, indent + 2));
+      case Sequence sequence -> items(sequence.items(), layout, indent + 2);
       case Scalar scalar -> throw new AssertionError("a scalar cannot be printed as a block");
     }
   }
 
-  /** Prints a list entry on one line, even if it is too wide. */
-  private void item(Tree item, int indent) {
-    out.repeat(' ', indent).append("- ");
-    flow(item);
+  /** Formats a value for the line of its key, unless it is to be a block. */
+  private Optional<String> oneLine(Tree value, Style style, int indent) {
+    if (value instanceof Scalar scalar) {
+      return Optional.of(scalar(scalar, indent == 0 ? PLAIN : PLAIN_IN_FLOW));
+    }
+    // An empty block would be read as null.
+    if (style == Style.FLOW || isEmpty(value)) {
+      return Optional.of(inLine(value));
+    }
+    if (style != Style.AUTOMATIC || isTable(value) || hasLongList(value)) {
+      return Optional.empty();
+    }
+    int column = out.length() - (out.lastIndexOf("\n") + 1);
+    return Optional.of(inLine(value)).filter(line -> column + 1 + line.length() <= WIDTH);
+  }
+
+  /** Prints each list entry on one line, even if it is too wide. */
+  private void items(List<Tree> items, EntryLayout layout, int indent) {
+    Iterator<String> comments = layout.itemComments().iterator();
+    for (Tree item : items) {
+      out.repeat(' ', indent).append("- ");
+      if (layout.style() == Style.QUOTED_BLOCK
+          && item instanceof Scalar scalar
+          && scalar.kind() == Kind.TEXT
+          && scalar.text().codePoints().allMatch(YamlPrinter::isVisible)) {
+        out.append('\'').append(scalar.text().replace("'", "''")).append('\'');
+      } else {
+        flow(item);
+      }
+      endLine(comments.hasNext() ? comments.next() : "");
+    }
+  }
+
+  private void commentLines(List<String> lines, String margin) {
+    for (String line : lines) {
+      out.append(margin).append('#');
+      commentText(line);
+    }
+  }
+
+  private void endLine(String comment) {
+    if (comment.isEmpty()) {
+      out.append('\n');
+    } else {
+      out.append(" #");
+      commentText(comment);
+    }
+  }
+
+  /** Comments have no escapes, and what follows a line break in one would be read as YAML. */
+  private void commentText(String text) {
+    out.append(' ');
+    text.codePoints().forEach(c -> out.appendCodePoint(isVisible(c) ? c : '?'));
     out.append('\n');
+  }
+
+  private static boolean isEmpty(Tree value) {
+    return (value instanceof Mapping mapping && mapping.entries().isEmpty())
+        || (value instanceof Sequence sequence && sequence.items().isEmpty());
   }
 
   /** Detects values that cannot fit on a line, without the cost of formatting them. */

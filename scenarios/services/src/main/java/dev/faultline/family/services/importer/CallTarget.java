@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.scenario.tree.Tree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,12 @@ record CallTarget(
     String name,
     List<ImportedServiceDraft> backends,
     List<Long> weights,
-    YamlFlowMapping edge,
+    MappingBuilder edge,
     List<KubernetesManifest> sources) {
 
   static CallTarget of(ImportedServiceDraft service) {
     return new CallTarget(
-        service.name, List.of(service), List.of(), new YamlFlowMapping(), List.of());
+        service.name, List.of(service), List.of(), new MappingBuilder(), List.of());
   }
 
   boolean isRoute() {
@@ -45,18 +46,17 @@ record CallTarget(
     return shares;
   }
 
-  /** Returns its entry in {@code routes}. */
-  String definition() {
+  /** Returns its value in {@code routes}. */
+  Tree definition() {
     if (weights.isEmpty()) {
-      return name
-          + ": { backends: "
-          + backends.stream().map(backend -> backend.name).toList()
-          + " }";
+      return Tree.mapping(
+          "backends",
+          MappingBuilder.texts(backends.stream().map(backend -> backend.name).toList()));
     }
-    YamlFlowMapping byBackend = new YamlFlowMapping();
+    MappingBuilder byBackend = new MappingBuilder();
     for (int index = 0; index < backends.size(); index++) {
       byBackend.put(backends.get(index).name, weights.get(index));
     }
-    return name + ": { weights: " + byBackend + " }";
+    return Tree.mapping("weights", byBackend.build());
   }
 }

@@ -71,8 +71,8 @@ final class DestinationRules {
   }
 
   /** Returns the keys of {@code mesh} that the rule of a Service sets. */
-  YamlFlowMapping mesh(KubernetesManifest service, String subset) {
-    YamlFlowMapping mesh = new YamlFlowMapping();
+  MappingBuilder mesh(KubernetesManifest service, String subset) {
+    MappingBuilder mesh = new MappingBuilder();
     section(service, subset, "loadBalancer")
         .ifPresent(balancer -> {
           ManifestField simple = balancer.get("simple");
@@ -80,18 +80,16 @@ final class DestinationRules {
           if (policy.isEmpty()) {
             simple.ignore();
           }
-          mesh.putIfPresent("policy", policy)
-              .putIfPresent(
-                  "localityLb",
-                  balancer
-                      .get("localityLbSetting", "enabled")
-                      .oneOf("true", "false")
-                      .map(Boolean::valueOf));
+          mesh.putText("policy", policy);
+          balancer
+              .get("localityLbSetting", "enabled")
+              .oneOf("true", "false")
+              .ifPresent(enabled -> mesh.put("localityLb", enabled.equals("true")));
         });
     Optional<ManifestField> connections = section(service, subset, "connectionPool");
     // Only some of these keys are limits that get a warning.
     connections.ifPresent(pool -> pool.get("http").itemize());
-    return mesh.putIfPresent(
+    return mesh.putText(
         "connectTimeout",
         connections
             .flatMap(pool -> pool.get("tcp", "connectTimeout").positiveDuration())
@@ -106,17 +104,17 @@ final class DestinationRules {
    * Istio accepts {@code consecutiveErrors}, but {@code applyOutlierDetection} does not read it.
    */
   private static Tree outlierDetection(ManifestField given) {
-    YamlFlowMapping settings = new YamlFlowMapping();
+    MappingBuilder settings = new MappingBuilder();
     for (String key : List.of("consecutive5xxErrors", "consecutiveGatewayErrors")) {
-      settings.putIfPresent(key, given.get(key).integer());
+      settings.putNumber(key, given.get(key).integer());
     }
     for (String key : List.of("interval", "baseEjectionTime")) {
-      settings.putIfPresent(key, given.get(key).positiveDuration().map(Durations::format));
+      settings.putText(key, given.get(key).positiveDuration().map(Durations::format));
     }
     for (String key : List.of("maxEjectionPercent", "minHealthPercent")) {
       // Istio takes 0 for an omitted value.
-      settings.putIfPresent(key, given.get(key).integer().filter(percent -> percent > 0));
+      settings.putNumber(key, given.get(key).integer().filter(percent -> percent > 0));
     }
-    return YamlFlowMapping.tree(settings.isEmpty() ? true : settings);
+    return settings.isEmpty() ? Tree.truth(true) : settings.build();
   }
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** Collects the settings of one caller's edges, from manifests and from traces. */
 final class EdgeWriter {
 
-  private final SortedMap<String, YamlFlowMapping> settings = new TreeMap<>();
+  private final SortedMap<String, MappingBuilder> settings = new TreeMap<>();
   private final SortedMap<String, List<String>> origins = new TreeMap<>();
   private final Set<String> targets = new HashSet<>();
 
@@ -27,22 +27,23 @@ final class EdgeWriter {
     }
   }
 
-  void add(String callee, YamlFlowMapping more, String origin) {
-    settings.computeIfAbsent(callee, absent -> new YamlFlowMapping()).putAll(more);
+  void add(String callee, MappingBuilder more, String origin) {
+    settings.computeIfAbsent(callee, absent -> new MappingBuilder()).putAll(more);
     origins.computeIfAbsent(callee, absent -> new ArrayList<>()).add(origin);
   }
 
-  List<String> lines() {
-    List<String> lines = new ArrayList<>();
-    origins.forEach((callee, own) -> {
-      String entry = callee + ": " + settings.get(callee);
-      lines.add(
-          (settings.size() == 1 ? "edges: { " + entry + " } " : "  " + entry + " ")
-              + ImportedServiceDraft.comment(String.join("; ", own)));
-    });
-    if (lines.size() > 1) {
-      lines.addFirst("edges:");
+  /** Adds the key {@code edges} to the settings of the caller, if an edge has settings. */
+  void writeTo(MappingBuilder caller) {
+    MappingBuilder edges = new MappingBuilder();
+    settings.forEach((callee, edge) -> edges.put(callee, edge.build()).comment(origin(callee)));
+    if (settings.size() == 1) {
+      caller.put("edges", edges.build()).comment(origin(settings.firstKey()));
+    } else if (!settings.isEmpty()) {
+      caller.block("edges", edges);
     }
-    return lines;
+  }
+
+  private String origin(String callee) {
+    return String.join("; ", origins.getOrDefault(callee, List.of()));
   }
 }

@@ -1,13 +1,16 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.MappingBuilder.Item;
 import dev.faultline.family.services.importer.PrometheusRuleTranslator.Monitoring;
+import dev.faultline.family.services.importer.PrometheusRuleTranslator.Objective;
 import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.protocols.services.config.ImportedSection;
+import dev.faultline.scenario.tree.EntryLayout.Style;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,28 +34,66 @@ record ImportedScenarioFormatter(
   /** Shares are written in millionths, so that they add up to exactly 100%. */
   private static final long WHOLE = 1_000_000;
 
-  /** Returns the lines of a scenario that loses a zone. */
-  List<String> lines(String lostZone) {
+  private static final Objective GUESSED_OBJECTIVE = new Objective("99%", "guess: your objective");
+
+  /** Returns a scenario that loses a zone. */
+  Tree.Mapping document(String lostZone) {
     RequiredClusterSize cluster = RequiredClusterSize.of(services);
-    List<String> lines = new ArrayList<>();
-    remarks.forEach(remark -> lines.add(ImportedServiceDraft.comment(remark)));
-    lines.addAll(
-        List.of(
-            "about: An imported system loses a zone.",
-            "duration: 3m",
-            "system:",
-            "  protocol: services",
-            "  nodes: "
-                + cluster.hosts()
-                + " # guess: capacity for all pods, even without one zone",
-            "  config:",
-            "    cluster: { hostCpu: "
-                + cluster.hostCpu()
-                + ", hostMemory: "
-                + cluster.hostGibibytes()
-                + "Gi } # guess: at least twice the largest pod",
-            "    ingress:",
-            "      routes: # " + traffic.routesComment()));
+    Optional<Objective> objective = monitoring.flatMap(Monitoring::availability);
+    MappingBuilder document = new MappingBuilder();
+    remarks.forEach(document::commentLine);
+    document
+        .put("about", "An imported system loses a zone.")
+        .put("duration", "3m")
+        .block(
+            "system",
+            new MappingBuilder()
+                .put("protocol", "services")
+                .put("nodes", cluster.hosts())
+                .comment("guess: capacity for all pods, even without one zone")
+                .block("config", config(cluster)));
+    objective.ifPresent(given ->
+        document
+            .put("slo", Tree.mapping("availability", Tree.text(given.share())))
+            .comment(given.origin()));
+    MappingBuilder network =
+        new MappingBuilder()
+            .put("zones", MappingBuilder.texts(cluster.zoneNames()))
+            .comment("guess: the zones of the cluster")
+            .putAll(traffic.network());
+    document
+        .block("network", network)
+        .block("workload", workload())
+        .list("faults", Style.BLOCK, List.of(crash(lostZone)))
+        .comment("an example: the zone with the most pods that get requests loses power")
+        .list("checks", Style.BLOCK, checks(objective.orElse(GUESSED_OBJECTIVE)));
+    if (!omissions.isEmpty()) {
+      document.block(ImportedSection.KEY, imported());
+    }
+    leftOut.forEach(line -> document.commentLine("left out: " + line));
+    return document.build();
+  }
+
+  private MappingBuilder config(RequiredClusterSize cluster) {
+    MappingBuilder host =
+        new MappingBuilder()
+            .put("hostCpu", cluster.hostCpu())
+            .put("hostMemory", cluster.hostGibibytes() + "Gi");
+    MappingBuilder config =
+        new MappingBuilder()
+            .put("cluster", host.build())
+            .comment("guess: at least twice the largest pod")
+            .block("ingress", ingress());
+    router.writeRoutesTo(config);
+    MappingBuilder byName = new MappingBuilder();
+    services.forEach(service -> byName.block(service.name, service.settings));
+    config.block("services", byName);
+    monitoring.ifPresent(given -> config.block("monitoring", given.settings()));
+    return config;
+  }
+
+  private MappingBuilder ingress() {
+    MappingBuilder routes = new MappingBuilder();
     double total = traffic.routes().values().stream().mapToDouble(Double::doubleValue).sum();
     double sum = 0;
     long written = 0;
@@ -60,71 +101,49 @@ record ImportedScenarioFormatter(
       sum += route.getValue();
       long share = Math.round(sum / total * WHOLE) - written;
       written += share;
-      lines.add(
-          "        "
-              + route.getKey()
-              + ": "
-              + BigDecimal.valueOf(share, 4).stripTrailingZeros().toPlainString()
-              + "%");
+      routes.put(
+          route.getKey(), BigDecimal.valueOf(share, 4).stripTrailingZeros().toPlainString() + "%");
     }
+    MappingBuilder ingress =
+        new MappingBuilder().block("routes", routes).comment(traffic.routesComment());
     if (!router.entries().isEmpty() && !router.hasIngressProxy()) {
-      lines.add("      via: kube-proxy # a Service of the type LoadBalancer or NodePort");
+      ingress.put("via", "kube-proxy").comment("a Service of the type LoadBalancer or NodePort");
     }
-    traffic.settings().forEach(line -> lines.add("      " + line));
-    router.routeLines().forEach(line -> lines.add("    " + line));
-    lines.add("    services:");
-    for (ImportedServiceDraft service : services) {
-      lines.add(heading(service));
-      service.lines.forEach(line -> lines.add("        " + line));
-    }
-    if (monitoring.isPresent()) {
-      lines.add("    monitoring:");
-      monitoring.get().lines().forEach(line -> lines.add("      " + line));
-    }
-    monitoring
-        .flatMap(Monitoring::availability)
-        .ifPresent(objective ->
-            lines.add("slo: { availability: " + objective.share() + " } # " + objective.origin()));
-    lines.add("network:");
-    lines.add("  zones: " + cluster.zoneNames() + " # guess: the zones of the cluster");
-    traffic.network().forEach(line -> lines.add("  " + line));
-    lines.addAll(
-        List.of(
-            "workload:",
-            "  clients: 2 # guess: the number of ingress proxies",
-            "  rate: " + rounded(traffic.requestsPerSecond()) + "/s # " + traffic.rateComment(),
-            "  timeout: 15s # guess: how long a user waits",
-            "faults: # an example: the zone with the most pods that get requests loses power",
-            "  - { at: 30s, for: 90s, crash: { target: " + lostZone + " } }",
-            "checks:",
-            "  - services",
-            monitoring
-                .flatMap(Monitoring::availability)
-                .map(objective ->
-                    "  - { availability: { atLeast: "
-                        + objective.share()
-                        + " } } # "
-                        + objective.origin())
-                .orElse("  - { availability: { atLeast: 99% } } # guess: your objective")));
-    if (!omissions.isEmpty()) {
-      lines.add(ImportedSection.KEY + ":");
-      lines.add(
-          "  leftOut: # each run names these; delete those that you have modelled or ruled out");
-    }
-    for (Omission omission : omissions) {
-      lines.add(
-          "    - "
-              + ImportedServiceDraft.quoted(omission.item())
-              + (omission.remark().isEmpty()
-                  ? ""
-                  : " " + ImportedServiceDraft.comment(omission.remark())));
-    }
-    leftOut.forEach(line -> lines.add(ImportedServiceDraft.comment("left out: " + line)));
-    return lines;
+    traffic.edges().writeTo(ingress);
+    return ingress;
   }
 
-  static String heading(ImportedServiceDraft service) {
-    return "      " + service.name + ":";
+  private MappingBuilder workload() {
+    return new MappingBuilder()
+        .put("clients", 2)
+        .comment("guess: the number of ingress proxies")
+        .put("rate", rounded(traffic.requestsPerSecond()) + "/s")
+        .comment(traffic.rateComment())
+        .put("timeout", "15s")
+        .comment("guess: how long a user waits");
+  }
+
+  private static Item crash(String zone) {
+    Tree target = Tree.mapping("target", Tree.text(zone));
+    return new Item(
+        new MappingBuilder().put("at", "30s").put("for", "90s").put("crash", target).build(), "");
+  }
+
+  private static List<Item> checks(Objective objective) {
+    Tree bound = Tree.mapping("atLeast", Tree.text(objective.share()));
+    return List.of(
+        new Item(Tree.text("services"), ""),
+        new Item(Tree.mapping("availability", bound), objective.origin()));
+  }
+
+  private MappingBuilder imported() {
+    List<Item> items =
+        omissions.stream()
+            .map(each -> new Item(Tree.text(MappingBuilder.printable(each.item())), each.remark()))
+            .toList();
+    return new MappingBuilder()
+        .list("leftOut", Style.QUOTED_BLOCK, items)
+        .comment("each run names these; delete those that you have modelled or ruled out");
   }
 
   static String rounded(double value) {

@@ -4,26 +4,22 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.family.services.importer.accounting.Omission;
 import dev.faultline.scenario.tree.Place;
+import dev.faultline.scenario.tree.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** What is known about one service before it is written. */
 final class ImportedServiceDraft {
 
-  private static final int MAX_COMMENT_LENGTH = 800;
-  private static final Pattern UNPRINTABLE =
-      Pattern.compile("[^ \\p{L}\\p{M}\\p{N}\\p{P}\\p{S}]|[\\x{10000}-\\x{10FFFF}]");
-
   final String name;
   final Place place;
 
-  /** Lines of YAML and comments, without indentation. */
-  final List<String> lines = new ArrayList<>();
+  /** Its entry in the section {@code services}. */
+  final MappingBuilder settings = new MappingBuilder();
 
   /** The names by which other pods reach it. */
   final Set<String> hostNames = new LinkedHashSet<>();
@@ -100,59 +96,29 @@ final class ImportedServiceDraft {
     return isDatabase;
   }
 
-  void set(String key, Object value) {
-    lines.add(key + ": " + value);
-  }
-
-  void setUnlessEmpty(String key, YamlFlowMapping value) {
-    if (!value.isEmpty()) {
-      lines.add(key + ": " + value);
-    }
-  }
-
   void guess(String text) {
-    lines.add(comment("guess: " + text));
+    settings.commentLine("guess: " + text);
   }
 
   /** Makes it a database, once: both its image and the traces may say so. */
   void database(String reason) {
     if (!isDatabase) {
       isDatabase = true;
-      set(
-          "database",
-          "{} "
-              + comment(
-                  "guess: "
-                      + reason
-                      + ", so one primary, with the default connections and failover"));
+      settings
+          .put("database", Tree.mapping(List.of()))
+          .comment(
+              "guess: " + reason + ", so one primary, with the default connections and failover");
     }
   }
 
   void warning(DiagnosticType type, Place source, String text) {
     warnings.add(type.of(source + ": " + text));
     if (ImportDiagnostics.needsComment(warnings.getLast())) {
-      lines.add(comment("warning: " + text));
+      settings.commentLine("warning: " + text);
     }
   }
 
   void ignored(String text) {
     omissions.add(new Omission(name + ": " + text, ""));
-  }
-
-  /** Returns a comment that stays one printable line, whatever the input calls its objects. */
-  static String comment(String text) {
-    return "# " + printable(text);
-  }
-
-  /** Returns a YAML string that stays one printable line. */
-  static String quoted(String text) {
-    return "'" + printable(text).replace("'", "''") + "'";
-  }
-
-  private static String printable(String text) {
-    String line = UNPRINTABLE.matcher(text).replaceAll("?");
-    return line.length() > MAX_COMMENT_LENGTH
-        ? line.substring(0, MAX_COMMENT_LENGTH) + "..."
-        : line;
   }
 }

@@ -1,7 +1,9 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.MappingBuilder.Item;
 import dev.faultline.family.services.importer.accounting.Disposition;
-import java.util.ArrayList;
+import dev.faultline.scenario.tree.EntryLayout.Style;
+import dev.faultline.scenario.tree.Tree;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,8 +73,8 @@ final class InferredCallWriter {
             : "guess: equal shares for the services that " + entryPoints.criterion(),
         rate(visits),
         "guess: a light load",
-        edges.lines(),
-        List.of());
+        edges,
+        new MappingBuilder());
   }
 
   /** Rules with the same target share one part of the requests; weights divide such a part. */
@@ -145,29 +147,27 @@ final class InferredCallWriter {
     }
     EdgeWriter edges = new EdgeWriter();
     service.calls.values().forEach(edges::add);
-    List<String> lines = new ArrayList<>(edges.lines());
-    lines.addAll(
-        List.of("endpoints:", "  default:", "    cpu: 1ms # guess: manifests give no times"));
-    if (!service.calls.isEmpty()) {
-      lines.add("    calls:");
-    }
     Map<String, String> sources = new HashMap<>();
     service.addresses.forEach(
         address -> sources.putIfAbsent(address.target().name(), address.source()));
-    for (String target : service.calls.keySet()) {
-      lines.add(
-          "      - "
-              + target
-              + " "
-              + ImportedServiceDraft.comment("guess: named in " + sources.get(target)));
-    }
+    List<Item> steps =
+        service.calls.keySet().stream()
+            .map(target -> new Item(Tree.text(target), "guess: named in " + sources.get(target)))
+            .toList();
+    MappingBuilder endpoint =
+        new MappingBuilder()
+            .put("cpu", "1ms")
+            .comment("guess: manifests give no times")
+            .list("calls", Style.BLOCK, steps);
+    MappingBuilder settings = service.isReached ? service.settings : new MappingBuilder();
+    edges.writeTo(settings);
+    settings.block("endpoints", new MappingBuilder().block("default", endpoint));
     if (service.isReached) {
       service.calls.values().forEach(router::use);
     } else {
-      service.lines.add("# No route leads here, so this service gets no requests.");
-      lines.replaceAll("# "::concat);
+      service.settings.commentLine("No route leads here, so this service gets no requests.");
+      service.settings.commentOut(settings);
     }
-    service.lines.addAll(lines);
   }
 
   /** Returns the mean number of calls that each service gets for one request. */

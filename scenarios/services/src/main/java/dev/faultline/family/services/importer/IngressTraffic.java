@@ -1,6 +1,5 @@
 package dev.faultline.family.services.importer;
 
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,13 +8,13 @@ import java.util.Map;
  * @param routes the weight of each {@code service/endpoint}, in any unit
  * @param routesComment where the routes come from
  * @param rateComment where the rate comes from
- * @param settings further lines of the section {@code ingress}
- * @param network further lines of the section {@code network}
+ * @param edges those of the ingress
+ * @param network further entries of the section {@code network}
  */
 record IngressTraffic(
     Map<String, Double> routes,
     String routesComment,
     double requestsPerSecond,
     String rateComment,
-    List<String> settings,
-    List<String> network) {}
+    EdgeWriter edges,
+    MappingBuilder network) {}

@@ -102,10 +102,11 @@ final class KubernetesWorkloadImporter {
     volumeClaims(workload, service);
     MeshMembership.decide(workload, service, objects);
     service.maxReplicas = Math.max(service.maxReplicas, service.replicas);
-    service.lines.addFirst("replicas: " + service.replicas);
-    service.lines.addFirst(
-        ImportedServiceDraft.comment(
-            (service.name.equals(workload.name()) ? "from " : "renamed from ") + workload));
+    service.settings.prepend(
+        new MappingBuilder()
+            .commentLine(
+                (service.name.equals(workload.name()) ? "from " : "renamed from ") + workload)
+            .put("replicas", service.replicas));
   }
 
   /** Names each claim as its object is named, so that the scenario lists it once. */

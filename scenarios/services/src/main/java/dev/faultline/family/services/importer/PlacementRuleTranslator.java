@@ -1,5 +1,6 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.scenario.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class PlacementRuleTranslator {
   }
 
   private void spread(ManifestField constraints) {
-    List<YamlFlowMapping> kept = new ArrayList<>();
+    List<Tree> kept = new ArrayList<>();
     for (ManifestField constraint : constraints.items()) {
       Optional<String> key = topologyKey(constraint);
       List<ImportedServiceDraft> selected = new ArrayList<>(selected(constraint));
@@ -49,20 +50,21 @@ final class PlacementRuleTranslator {
             "its spread constraint also counts the pods of " + String.join(", ", names(selected)));
       }
       kept.add(
-          new YamlFlowMapping()
-              .putIfPresent("maxSkew", constraint.get("maxSkew").integer())
+          new MappingBuilder()
+              .putNumber("maxSkew", constraint.get("maxSkew").integer())
               .put("topologyKey", key.get())
-              .putIfPresent(
+              .putText(
                   "whenUnsatisfiable",
-                  constraint.get("whenUnsatisfiable").oneOf("DoNotSchedule", "ScheduleAnyway")));
+                  constraint.get("whenUnsatisfiable").oneOf("DoNotSchedule", "ScheduleAnyway"))
+              .build());
     }
     if (!kept.isEmpty()) {
-      service.set("topologySpreadConstraints", kept);
+      service.settings.put("topologySpreadConstraints", Tree.list(kept));
     }
   }
 
   private void antiAffinity(ManifestField terms) {
-    List<YamlFlowMapping> acrossWorkloads = new ArrayList<>();
+    List<Tree> acrossWorkloads = new ArrayList<>();
     List<String> ownKeys = new ArrayList<>();
     for (ManifestField term : terms.items()) {
       Optional<String> key = topologyKey(term);
@@ -79,14 +81,17 @@ final class PlacementRuleTranslator {
         ownKeys.add(key.get());
       } else {
         acrossWorkloads.add(
-            new YamlFlowMapping().put("topologyKey", key.get()).put("services", names(selected)));
+            new MappingBuilder()
+                .put("topologyKey", key.get())
+                .put("services", MappingBuilder.texts(names(selected)))
+                .build());
       }
     }
     if (!ownKeys.isEmpty()) {
-      service.set("podAntiAffinity", ownKeys.contains(ZONE) ? ZONE : HOST);
+      service.settings.put("podAntiAffinity", ownKeys.contains(ZONE) ? ZONE : HOST);
     }
     if (!acrossWorkloads.isEmpty()) {
-      service.set("podAntiAffinityTerms", acrossWorkloads);
+      service.settings.put("podAntiAffinityTerms", Tree.list(acrossWorkloads));
     }
   }
 

@@ -73,10 +73,10 @@ final class PodTemplateTranslator {
     preStop(main.get("lifecycle", "preStop"));
     pod.get("terminationGracePeriodSeconds")
         .integer()
-        .ifPresent(seconds -> service.set("terminationGracePeriodSeconds", seconds));
+        .ifPresent(seconds -> service.settings.put("terminationGracePeriodSeconds", seconds));
     // Not anyMatch, which would leave the policies of later containers unread.
     if (containers.stream().map(PodTemplateTranslator::pullsAlways).toList().contains(true)) {
-      service.set("imagePullPolicy", "Always");
+      service.settings.put("imagePullPolicy", "Always");
     }
     tolerations(pod.get("tolerations").items());
     workload.podAnnotations().keySet().stream()
@@ -95,7 +95,7 @@ final class PodTemplateTranslator {
               && toleration.get("effect").text().matches("|NoExecute");
       hasMatched |= isFirstMatch;
       if (isFirstMatch && seconds.isPresent()) {
-        service.set("tolerationSeconds", seconds.get());
+        service.settings.put("tolerationSeconds", seconds.get());
         toleration.use();
       } else {
         toleration.ignore();
@@ -111,19 +111,31 @@ final class PodTemplateTranslator {
     service.memoryRequest = request(containers, "memory", memory);
     // Memory use is not simulated, so a limit counts only as the default of the request.
     containers.forEach(container -> container.get("resources", "limits", "memory").ignore());
-    YamlFlowMapping requests = new YamlFlowMapping();
-    YamlFlowMapping limits = new YamlFlowMapping();
+    MappingBuilder requests = new MappingBuilder();
+    MappingBuilder limits = new MappingBuilder();
     if (service.cpuRequest > 0 || service.cpuLimit > 0) {
-      requests.put("cpu", new Cpu(service.cpuRequest));
+      requests.put("cpu", cores(service.cpuRequest));
     }
     if (service.memoryRequest > 0) {
-      requests.put("memory", new Memory(service.memoryRequest));
+      requests.put("memory", bytes(service.memoryRequest));
     }
     if (service.cpuLimit > 0) {
-      limits.put("cpu", new Cpu(service.cpuLimit));
+      limits.put("cpu", cores(service.cpuLimit));
     }
-    service.setUnlessEmpty(
-        "resources", new YamlFlowMapping().put("requests", requests).put("limits", limits));
+    service.settings.putUnlessEmpty(
+        "resources",
+        new MappingBuilder().putUnlessEmpty("requests", requests).putUnlessEmpty("limits", limits));
+  }
+
+  /** An amount without a unit is a number; as text it would get quotes. */
+  private static Tree cores(long millicores) {
+    return millicores % 1000 == 0
+        ? Tree.number(millicores / 1000)
+        : Tree.text(new Cpu(millicores).toString());
+  }
+
+  private static Tree bytes(long bytes) {
+    return bytes % 1024 == 0 ? Tree.text(new Memory(bytes).toString()) : Tree.number(bytes);
   }
 
   private static long request(
@@ -164,7 +176,7 @@ final class PodTemplateTranslator {
     }
     for (String kind : kinds) {
       ManifestField probe = container.get(kind);
-      YamlFlowMapping settings = new YamlFlowMapping();
+      MappingBuilder settings = new MappingBuilder();
       for (String key :
           List.of(
               "initialDelaySeconds",
@@ -173,19 +185,21 @@ final class PodTemplateTranslator {
               "failureThreshold",
               "successThreshold")) {
         // Kubernetes replaces 0 with the default.
-        settings.putIfPresent(key, probe.get(key).integer().filter(value -> value > 0));
+        settings.putNumber(key, probe.get(key).integer().filter(value -> value > 0));
       }
       service.probePaths.add(probe.get("httpGet", "path").freeText());
       List.of("httpGet", "tcpSocket", "grpc", "exec").forEach(handler -> probe.get(handler).use());
       boolean missesHang = probe.get("tcpSocket").isPresent() && !kind.equals("startupProbe");
-      // With the key, every run of the scenario warns that it is not simulated.
-      service.set(kind, missesHang ? settings.put("tcpSocket", Tree.mapping(List.of())) : settings);
       if (missesHang) {
-        service.lines.add(
-            ImportedServiceDraft.comment(
-                "ignored: "
-                    + kind
-                    + ".tcpSocket: a process that hangs passes this probe, but fails it here"));
+        // With the key, every run of the scenario warns that it is not simulated.
+        settings.put("tcpSocket", Tree.mapping(List.of()));
+      }
+      service.settings.put(kind, settings.build());
+      if (missesHang) {
+        service.settings.commentLine(
+            "ignored: "
+                + kind
+                + ".tcpSocket: a process that hangs passes this probe, but fails it here");
       }
     }
   }
@@ -202,7 +216,7 @@ final class PodTemplateTranslator {
             ? Optional.of(Integer.valueOf(command.group(1)))
             : hook.get("sleep", "seconds").integer();
     if (seconds.isPresent()) {
-      service.set("preStop", seconds.get() + "s");
+      service.settings.put("preStop", seconds.get() + "s");
       if (command.matches() && command.group(2) != null) {
         service.guess("the commands after the sleep of preStop take no time");
       }

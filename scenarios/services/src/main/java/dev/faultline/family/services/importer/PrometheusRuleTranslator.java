@@ -9,7 +9,6 @@ import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +52,7 @@ final class PrometheusRuleTranslator {
 
   private final List<ImportedServiceDraft> services;
   private final List<ManifestField> recordings = new ArrayList<>();
-  private final Map<String, String> alerts = new LinkedHashMap<>();
+  private final MappingBuilder alerts = new MappingBuilder();
   private final List<BurnRateExpression> conditionsOfUsers = new ArrayList<>();
 
   /** The alerts whose queries read less than a service, each with the labels that do so. */
@@ -64,10 +63,10 @@ final class PrometheusRuleTranslator {
   /**
    * The imported alerts.
    *
-   * @param lines of the section {@code monitoring}, without indentation
+   * @param settings the section {@code monitoring}
    * @param availability the first objective for the availability that users see
    */
-  record Monitoring(List<String> lines, Optional<Objective> availability) {}
+  record Monitoring(MappingBuilder settings, Optional<Objective> availability) {}
 
   /** An objective as a percentage, and a comment on where it comes from. */
   record Objective(String share, String origin) {}
@@ -135,14 +134,13 @@ final class PrometheusRuleTranslator {
   }
 
   private Monitoring monitoring() {
-    List<String> lines = new ArrayList<>();
-    String interval = ": 30s # guess: the default of the Prometheus Operator";
+    MappingBuilder settings = new MappingBuilder();
+    String origin = "guess: the default of the Prometheus Operator";
     if (readsScrapes) {
-      lines.add("scrape_interval" + interval);
+      settings.put("scrape_interval", "30s").comment(origin);
     }
-    lines.addAll(List.of("evaluation_interval" + interval, "alerts:"));
-    alerts.forEach((name, settings) -> lines.add("  " + name + ": " + settings));
-    return new Monitoring(lines, statedObjective().or(this::assumedObjective));
+    settings.put("evaluation_interval", "30s").comment(origin).block("alerts", alerts);
+    return new Monitoring(settings, statedObjective().or(this::assumedObjective));
   }
 
   private Optional<Objective> statedObjective() {
@@ -189,15 +187,16 @@ final class PrometheusRuleTranslator {
             && services.stream()
                 .noneMatch(each -> each.name.equals(service.get()) && !each.isEntry);
     for (BurnRateExpression condition : conditions) {
-      YamlFlowMapping settings =
-          new YamlFlowMapping()
+      MappingBuilder settings =
+          new MappingBuilder()
               .put("metric", latency.isPresent() ? "slow-ratio" : "error-ratio")
-              .putIfPresent("slowerThan", latency)
+              .putText("slowerThan", latency)
               .put("service", service.get())
               .put("window", ManifestDurations.format(condition.window()))
               .put("shortWindow", ManifestDurations.format(condition.shortWindow()))
               .put("above", percent(condition.threshold()))
-              .putIfPresent("burnRate", condition.factor());
+              .putNumber(
+                  "burnRate", condition.factor().map(rate -> new BigDecimal(rate.toPlainString())));
       put(object, rule, Optional.of(condition.window()), settings);
     }
     noteIfWidened(rule, queries, service.get(), false);
@@ -223,12 +222,12 @@ final class PrometheusRuleTranslator {
     if (service.isEmpty() || alerts.size() == MAX_ALERTS) {
       return Optional.of(service.isEmpty() ? NO_SERVICE : TOO_MANY);
     }
-    YamlFlowMapping settings =
-        new YamlFlowMapping()
+    MappingBuilder settings =
+        new MappingBuilder()
             .put("metric", condition.metric())
-            .putIfPresent("slowerThan", condition.slowerThan())
+            .putText("slowerThan", condition.slowerThan())
             .put("service", service.get())
-            .putIfPresent("window", condition.window().map(ManifestDurations::format))
+            .putText("window", condition.window().map(ManifestDurations::format))
             .put("above", percent(condition.above()));
     put(object, rule, Optional.empty(), settings);
     readsScrapes |= !condition.metric().equals("unavailable-replicas");
@@ -259,18 +258,16 @@ final class PrometheusRuleTranslator {
       KubernetesManifest object,
       ManifestField rule,
       Optional<Duration> burnWindow,
-      YamlFlowMapping settings) {
+      MappingBuilder settings) {
     for (String key : List.of("for", "keep_firing_for")) {
-      settings.putIfPresent(key, rule.get(key).positiveDuration().map(ManifestDurations::format));
+      settings.putText(key, rule.get(key).positiveDuration().map(ManifestDurations::format));
     }
     settings.put("severity", pages(rule, burnWindow.orElse(Duration.ZERO)) ? "page" : "ticket");
     String guess =
         burnWindow.isEmpty() && settings.has("slowerThan")
             ? "guess: a bucket ends at slowerThan, or else histogram_quantile can fire sooner or later; "
             : "";
-    alerts.put(
-        name(rule, burnWindow),
-        settings + " " + ImportedServiceDraft.comment(guess + "from " + object));
+    alerts.put(name(rule, burnWindow), settings.build()).comment(guess + "from " + object);
     readsScrapes |= burnWindow.isPresent();
   }
 
@@ -279,12 +276,12 @@ final class PrometheusRuleTranslator {
     String stem =
         (given.isEmpty() ? "alert" : given.substring(0, Math.min(given.length(), MAX_NAME_LENGTH)))
             + burnWindow.map(window -> "-" + ManifestDurations.format(window)).orElse("");
-    // YAML would not read these as text.
+    // These could be taken for a number, a boolean or null.
     String name =
         stem.matches("(?i)[0-9_].*|true|false|null") && burnWindow.isEmpty()
             ? "alert-" + stem
             : stem;
-    for (int number = 2; alerts.containsKey(name); number++) {
+    for (int number = 2; alerts.has(name); number++) {
       name = stem + "-" + number;
     }
     return name;

@@ -2,6 +2,7 @@ package dev.faultline.family.services.importer;
 
 import dev.faultline.family.services.importer.accounting.Disposition;
 import dev.faultline.protocols.services.config.PodCount;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,18 +37,18 @@ final class ReplicaSettingsTranslator {
       rolloutStrategy(spec.get("strategy"));
     } else {
       ManifestField bounds = spec.get("strategy", "rollingUpdate");
-      service.setUnlessEmpty(
+      service.settings.putUnlessEmpty(
           "strategy",
-          new YamlFlowMapping()
-              .putIfPresent("type", spec.get("strategy", "type").oneOf("RollingUpdate", "Recreate"))
-              .put("rollingUpdate", podCounts(bounds, "maxSurge", "maxUnavailable")));
+          new MappingBuilder()
+              .putText("type", spec.get("strategy", "type").oneOf("RollingUpdate", "Recreate"))
+              .putUnlessEmpty("rollingUpdate", podCounts(bounds, "maxSurge", "maxUnavailable")));
     }
     for (String key : List.of("minReadySeconds", "progressDeadlineSeconds")) {
       // The API server writes the largest int for "no deadline".
       if (spec.get(key).text().equals(Integer.toString(Integer.MAX_VALUE))) {
-        service.set(key, Integer.MAX_VALUE);
+        service.settings.put(key, Integer.MAX_VALUE);
       } else {
-        spec.get(key).integer().ifPresent(seconds -> service.set(key, seconds));
+        spec.get(key).integer().ifPresent(seconds -> service.settings.put(key, seconds));
       }
     }
   }
@@ -58,16 +59,18 @@ final class ReplicaSettingsTranslator {
     if (strategy.get("blueGreen").isPresent()) {
       service.guess(
           "the blue-green update starts all new pods at once, but each gets traffic when it is ready");
-      service.set("strategy", "{ rollingUpdate: { maxSurge: 100%, maxUnavailable: 0 } }");
+      MappingBuilder bounds = new MappingBuilder().put("maxSurge", "100%").put("maxUnavailable", 0);
+      service.settings.put("strategy", Tree.mapping("rollingUpdate", bounds.build()));
       Stream.of("activeService", "previewService")
           .forEach(key -> strategy.get("blueGreen", key).use());
     } else {
       ManifestField canary = strategy.get("canary");
-      service.setUnlessEmpty(
+      service.settings.putUnlessEmpty(
           "strategy",
-          new YamlFlowMapping()
-              .put("rollingUpdate", podCounts(canary, "maxSurge", "maxUnavailable"))
-              .put("canary", service.isDatabase() ? new YamlFlowMapping() : canary(canary)));
+          new MappingBuilder()
+              .putUnlessEmpty("rollingUpdate", podCounts(canary, "maxSurge", "maxUnavailable"))
+              .putUnlessEmpty(
+                  "canary", service.isDatabase() ? new MappingBuilder() : canary(canary)));
       Stream.of("stableService", "canaryService").forEach(key -> canary.get(key).use());
     }
   }
@@ -106,27 +109,24 @@ final class ReplicaSettingsTranslator {
                     + ", is left out, so only setWeight decides the canary's pods and requests; add a pause for any time that it takes"));
   }
 
-  private YamlFlowMapping canary(ManifestField canary) {
-    List<YamlFlowMapping> steps = new ArrayList<>();
+  private MappingBuilder canary(ManifestField canary) {
+    List<Tree> steps = new ArrayList<>();
     List<ManifestField> given = canary.get("steps").items();
     for (ManifestField step : given) {
       if (step.get("setWeight").isPresent()) {
-        steps.add(new YamlFlowMapping().putIfPresent("setWeight", step.get("setWeight").integer()));
+        steps.add(
+            new MappingBuilder().putNumber("setWeight", step.get("setWeight").integer()).build());
       } else if (step.get("pause").isPresent()) {
         Optional<String> duration =
             step.get("pause", "duration").as(ManifestDurations::parse).map(Durations::format);
         steps.add(
-            new YamlFlowMapping()
-                .put(
-                    "pause",
-                    YamlFlowMapping.tree(
-                        new YamlFlowMapping().putIfPresent("duration", duration))));
+            Tree.mapping("pause", new MappingBuilder().putText("duration", duration).build()));
       } else {
         step.ignore();
         warnOfStep(step, given.indexOf(step) + 1);
       }
     }
-    YamlFlowMapping settings = new YamlFlowMapping();
+    MappingBuilder settings = new MappingBuilder();
     if (steps.isEmpty()) {
       return settings;
     }
@@ -134,28 +134,34 @@ final class ReplicaSettingsTranslator {
       canary.get("trafficRouting").use();
       settings.put("trafficRouting", true);
     }
-    return settings.put("steps", steps);
+    return settings.put("steps", Tree.list(steps));
   }
 
   private void statefulSet(ManifestField spec) {
     boolean hasVolume = !spec.get("volumeClaimTemplates").items().isEmpty();
     spec.get("volumeClaimTemplates").use();
-    service.set(
-        "statefulSet",
-        new YamlFlowMapping()
-                .putIfPresent(
-                    "podManagementPolicy",
-                    spec.get("podManagementPolicy").oneOf("OrderedReady", "Parallel"))
-                .put("volume", hasVolume ? "zonal" : "none")
-            + (hasVolume
-                ? " # guess: a volume stays in its zone, as the block storage of clouds does"
-                : ""));
+    MappingBuilder settings =
+        new MappingBuilder()
+            .putText(
+                "podManagementPolicy",
+                spec.get("podManagementPolicy").oneOf("OrderedReady", "Parallel"))
+            .put("volume", hasVolume ? "zonal" : "none");
+    service.settings.put("statefulSet", settings.build());
+    if (hasVolume) {
+      service.settings.comment(
+          "guess: a volume stays in its zone, as the block storage of clouds does");
+    }
   }
 
-  private static YamlFlowMapping podCounts(ManifestField parent, String... keys) {
-    YamlFlowMapping counts = new YamlFlowMapping();
+  private static MappingBuilder podCounts(ManifestField parent, String... keys) {
+    MappingBuilder counts = new MappingBuilder();
     for (String key : keys) {
-      counts.putIfPresent(key, parent.get(key).as(PodCount::parse));
+      parent
+          .get(key)
+          .as(PodCount::parse)
+          .map(
+              count -> count.isPercent() ? Tree.text(count.toString()) : Tree.number(count.value()))
+          .ifPresent(count -> counts.put(key, count));
     }
     return counts;
   }
@@ -201,8 +207,8 @@ final class ReplicaSettingsTranslator {
       return Optional.of(new Disposition.LeftOut(reason));
     }
     service.maxReplicas = max;
-    YamlFlowMapping settings =
-        new YamlFlowMapping()
+    MappingBuilder settings =
+        new MappingBuilder()
             .put("minReplicas", Math.max(1, min))
             .put("maxReplicas", max)
             .put("cpuUtilization", target.get());
@@ -211,20 +217,20 @@ final class ReplicaSettingsTranslator {
     }
     ManifestField behavior = spec.get("behavior");
     if (behavior.isPresent()) {
-      settings.put(
+      settings.putUnlessEmpty(
           "behavior",
-          new YamlFlowMapping()
-              .put(
+          new MappingBuilder()
+              .putUnlessEmpty(
                   "scaleUp",
                   rules(
                       behavior.get("scaleUp"),
                       0,
                       List.of(policy("Pods", 4), policy("Percent", 100))))
-              .put(
+              .putUnlessEmpty(
                   "scaleDown",
                   rules(behavior.get("scaleDown"), 300, List.of(policy("Percent", 100)))));
     }
-    service.set("autoscaler", settings);
+    service.settings.put("autoscaler", settings.build());
     if (autoscaler.annotations().keySet().stream()
         .anyMatch(key -> key.matches("autoscaling.alpha.kubernetes.io/(metrics|behavior)"))) {
       service.ignored(autoscaler + ": the metrics and behavior in its annotations");
@@ -262,35 +268,40 @@ final class ReplicaSettingsTranslator {
   }
 
   /** Writes the defaults too, because they differ between the two directions. */
-  private static YamlFlowMapping rules(
-      ManifestField rules, int defaultWindow, List<YamlFlowMapping> defaultPolicies) {
+  private static MappingBuilder rules(
+      ManifestField rules, int defaultWindow, List<Tree.Mapping> defaultPolicies) {
     if (rules.get("selectPolicy").text().equals("Disabled")) {
-      return new YamlFlowMapping().put("selectPolicy", "Disabled");
+      return new MappingBuilder().put("selectPolicy", "Disabled");
     }
-    List<YamlFlowMapping> policies =
+    List<Tree.Mapping> policies =
         rules.get("policies").items().stream()
             .map(policy ->
-                new YamlFlowMapping()
-                    .putIfPresent("type", policy.get("type").oneOf("Pods", "Percent"))
-                    .putIfPresent("value", policy.get("value").integer())
-                    .putIfPresent("periodSeconds", policy.get("periodSeconds").integer()))
+                new MappingBuilder()
+                    .putText("type", policy.get("type").oneOf("Pods", "Percent"))
+                    .putNumber("value", policy.get("value").integer())
+                    .putNumber("periodSeconds", policy.get("periodSeconds").integer())
+                    .build())
             .toList();
-    return new YamlFlowMapping()
+    return new MappingBuilder()
         .put(
             "stabilizationWindowSeconds",
             rules.get("stabilizationWindowSeconds").integer().orElse(defaultWindow))
-        .putIfPresent("selectPolicy", rules.get("selectPolicy").oneOf("Max", "Min", "Disabled"))
-        .put("policies", policies.isEmpty() ? defaultPolicies : policies);
+        .putText("selectPolicy", rules.get("selectPolicy").oneOf("Max", "Min", "Disabled"))
+        .put("policies", Tree.list(policies.isEmpty() ? defaultPolicies : policies));
   }
 
-  private static YamlFlowMapping policy(String type, int value) {
-    return new YamlFlowMapping().put("type", type).put("value", value).put("periodSeconds", 15);
+  private static Tree.Mapping policy(String type, int value) {
+    return new MappingBuilder()
+        .put("type", type)
+        .put("value", value)
+        .put("periodSeconds", 15)
+        .build();
   }
 
   /** Adds a disruption budget, and returns whether it sets a bound. */
   boolean budget(KubernetesManifest budget) {
-    YamlFlowMapping bound = podCounts(budget.spec(), "minAvailable", "maxUnavailable");
-    service.setUnlessEmpty("disruptionBudget", bound);
+    MappingBuilder bound = podCounts(budget.spec(), "minAvailable", "maxUnavailable");
+    service.settings.putUnlessEmpty("disruptionBudget", bound);
     return !bound.isEmpty();
   }
 }

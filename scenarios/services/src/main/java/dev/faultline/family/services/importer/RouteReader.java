@@ -134,7 +134,7 @@ final class RouteReader {
                 Match.PATH,
                 List.of(destination),
                 Optional.empty(),
-                new YamlFlowMapping()));
+                new MappingBuilder()));
       }
     });
     return rules;
@@ -177,7 +177,7 @@ final class RouteReader {
             .flatMap(key -> rule.get("timeouts", key).positiveDuration().stream())
             .min(Comparator.naturalOrder());
     Match match = match(rule.get("matches"), "path", "value", "headers", "queryParams");
-    return new RouteRule(route, rule, match, destinations, timeout, new YamlFlowMapping());
+    return new RouteRule(route, rule, match, destinations, timeout, new MappingBuilder());
   }
 
   private static Route virtualService(KubernetesManifest service) {
@@ -232,20 +232,20 @@ final class RouteReader {
   }
 
   /** A policy without {@code attempts} turns retries off (Istio, {@code retry.ConvertPolicy}). */
-  private static YamlFlowMapping retries(ManifestField retries) {
+  private static MappingBuilder retries(ManifestField retries) {
     if (!retries.isPresent()) {
-      return new YamlFlowMapping();
+      return new MappingBuilder();
     }
     int attempts = retries.get("attempts").integer().orElse(0);
-    YamlFlowMapping policy = new YamlFlowMapping().put("attempts", attempts);
+    MappingBuilder policy = new MappingBuilder().put("attempts", attempts);
     if (attempts == 0) {
       return policy;
     }
     return policy
-        .putIfPresent(
+        .putText(
             "perTryTimeout", retries.get("perTryTimeout").positiveDuration().map(Durations::format))
-        .putIfPresent("retryOn", retryConditions(retries.get("retryOn")))
-        .putIfPresent("backoff", retries.get("backoff").positiveDuration().map(Durations::format));
+        .putText("retryOn", retryConditions(retries.get("retryOn")))
+        .putText("backoff", retries.get("backoff").positiveDuration().map(Durations::format));
   }
 
   private static Optional<String> retryConditions(ManifestField retryOn) {

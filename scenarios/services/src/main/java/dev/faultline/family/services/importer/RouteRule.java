@@ -16,7 +16,7 @@ record RouteRule(
     Match match,
     List<Destination> destinations,
     Optional<Duration> timeout,
-    YamlFlowMapping retries) {
+    MappingBuilder retries) {
 
   /** Which requests a rule takes; the simulated requests have no paths or headers to match. */
   enum Match {
@@ -51,7 +51,7 @@ record RouteRule(
       field.get("timeout").ignore();
       field.get("timeouts").ignore();
     }
-    if (!retries.toString().equals(applied.retries.toString())) {
+    if (!retries.build().equals(applied.retries.build())) {
       field.get("retries").ignore();
     }
   }

@@ -17,6 +17,9 @@ import dev.faultline.scenario.ScenarioException;
 import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.scenario.tree.InputException;
 import dev.faultline.scenario.tree.Place;
+import dev.faultline.scenario.tree.Tree;
+import dev.faultline.scenario.tree.YamlPrinter;
+import dev.faultline.scenario.tree.YamlReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -189,8 +192,8 @@ public final class ScenarioImporter {
   /** Loads the text first, which validates it and shows where the pods start. */
   private static String validText(ImportedScenarioFormatter formatter) {
     List<ImportedServiceDraft> services = formatter.services();
-    List<String> lines = formatter.lines(RequiredClusterSize.of(services).zoneNames().getFirst());
-    String text = String.join("\n", lines) + "\n";
+    String firstZone = RequiredClusterSize.of(services).zoneNames().getFirst();
+    String text = YamlPrinter.print(formatter.document(firstZone));
     if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
       throw new InputException(
           Place.whole(services.getLast().place.origin()),
@@ -199,21 +202,26 @@ public final class ScenarioImporter {
     try {
       Scenario scenario =
           new ScenarioLoader(Protocols.installed()).parse(text, "imported", List.of());
-      return String.join("\n", formatter.lines(ExampleFault.zone(scenario, services))) + "\n";
+      return YamlPrinter.print(formatter.document(ExampleFault.zone(scenario, services)));
     } catch (ScenarioException invalid) {
-      throw atSource(invalid, lines, services);
+      throw atSource(invalid, text, services);
     }
   }
 
   /** Moves an error from the text, which the user has not seen, to the workload behind it. */
   private static InputException atSource(
-      ScenarioException error, List<String> lines, List<ImportedServiceDraft> services) {
+      ScenarioException error, String text, List<ImportedServiceDraft> services) {
     int line = error.input().map(input -> input.place().line()).orElse(0);
     String problem =
         error.input().map(InputException::problem).orElse(String.valueOf(error.getMessage()));
     Place source = Place.whole(services.getFirst().place.origin());
+    Tree.Mapping written =
+        (Tree.Mapping)
+            YamlReader.file("imported", text)
+                .flatMap(document -> document.at(List.of("system", "config", "services")))
+                .orElseThrow();
     for (ImportedServiceDraft service : services) {
-      if (lines.indexOf(ImportedScenarioFormatter.heading(service)) < line) {
+      if (written.find(service.name).orElseThrow().place().line() <= line) {
         source = service.place;
       }
     }

@@ -1,6 +1,7 @@
 package dev.faultline.family.services.importer;
 
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Endpoint;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Durations;
 import java.math.BigDecimal;
 import java.util.List;
@@ -33,7 +34,7 @@ final class SpanSelfTimeSplitter {
   }
 
   /** Prefers a short form, if it keeps the mean, which decides how many threads are busy. */
-  static String waitTime(Endpoint endpoint) {
+  static Tree waitTime(Endpoint endpoint) {
     long cpu = cpuNanos(endpoint);
     List<Long> waits = endpoint.selfNanos().stream().map(self -> Math.max(0, self - cpu)).toList();
     long median = endpoint.selfNanos(50) - cpu;
@@ -45,8 +46,10 @@ final class SpanSelfTimeSplitter {
         && sigma <= MAX_SIGMA
         && Math.abs(median * StrictMath.exp(sigma * sigma / 2) - mean) <= TOLERANCE * mean) {
       return format(median).equals(format(p99))
-          ? format(median)
-          : "{ lognormal: { median: " + format(median) + ", p99: " + format(p99) + " } }";
+          ? Tree.text(format(median))
+          : Tree.mapping(
+              "lognormal",
+              new MappingBuilder().put("median", format(median)).put("p99", format(p99)).build());
     }
     int groups = Math.min(waits.size(), MAX_EMPIRICAL);
     List<String> means =
@@ -59,7 +62,7 @@ final class SpanSelfTimeSplitter {
                                 group * waits.size() / groups,
                                 (group + 1) * waits.size() / groups)))))
             .toList();
-    return "{ empirical: " + means + " }";
+    return Tree.mapping("empirical", MappingBuilder.texts(means));
   }
 
   private static double mean(List<Long> values) {

@@ -1,12 +1,15 @@
 package dev.faultline.family.services.importer;
 
+import dev.faultline.family.services.importer.MappingBuilder.Item;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Call;
 import dev.faultline.family.services.importer.traces.ObservedCallGraph.Endpoint;
 import dev.faultline.family.services.importer.traces.SpanAccounting;
 import dev.faultline.family.services.importer.traces.SpanAccounting.WrittenEndpoint;
 import dev.faultline.family.services.importer.traces.TraceReader;
+import dev.faultline.scenario.tree.EntryLayout.Style;
 import dev.faultline.scenario.tree.Place;
+import dev.faultline.scenario.tree.Tree;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,20 +85,25 @@ final class TracedEndpointWriter {
         rate >= MIN_RATE
             ? "guess: the rate of the traces; too low if they are sampled and do not say so"
             : "guess: the traces show no rate, or less than one request per second",
-        edges(graph.routes(), call -> matcher.entry(call.service())).lines(),
+        edges(graph.routes(), call -> matcher.entry(call.service())),
         network(graph.roundTrip()));
   }
 
   /** The simulated network may add no time that the spans lack, or that {@code wait} has too. */
-  private static List<String> network(Optional<Duration> roundTrip) {
-    return roundTrip
-        .map(time ->
-            List.of(
-                "latency: "
-                    + SpanSelfTimeSplitter.format(Math.max(1000, time.toNanos() / 2))
-                    + " # half the least that a call spends outside its server span; the rest is in wait",
-                "links: [{ from: clients, latency: 1us }, { to: clients, latency: 1us }] # the times of the traces begin at the first service"))
-        .orElse(List.of("latency: 1us # the times of the spans include the network"));
+  private static MappingBuilder network(Optional<Duration> roundTrip) {
+    MappingBuilder network = new MappingBuilder();
+    if (roundTrip.isEmpty()) {
+      return network.put("latency", "1us").comment("the times of the spans include the network");
+    }
+    List<Tree.Mapping> links =
+        Stream.of("from", "to")
+            .map(end -> new MappingBuilder().put(end, "clients").put("latency", "1us").build())
+            .toList();
+    return network
+        .put("latency", SpanSelfTimeSplitter.format(Math.max(1000, roundTrip.get().toNanos() / 2)))
+        .comment("half the least that a call spends outside its server span; the rest is in wait")
+        .put("links", Tree.list(links))
+        .comment("the times of the traces begin at the first service");
   }
 
   private static void warnOfUncalledAddresses(List<ImportedServiceDraft> services) {
@@ -178,7 +186,8 @@ final class TracedEndpointWriter {
   private void endpoints(ImportedServiceDraft service) {
     SortedMap<String, Endpoint> endpoints = reached.get(service);
     if (endpoints == null) {
-      service.lines.add("# No traced request leads here, so this service gets no requests.");
+      service.settings.commentLine(
+          "No traced request leads here, so this service gets no requests.");
       return;
     }
     String traced = Objects.requireNonNull(tracedNames.get(service));
@@ -200,31 +209,32 @@ final class TracedEndpointWriter {
         .forEach(callee ->
             edges.add(
                 callee,
-                new YamlFlowMapping().put("http2", true),
+                new MappingBuilder().put("http2", true),
                 "the traces show gRPC; guess: the client does not balance over the pods itself"));
-    service.lines.addAll(edges.lines());
+    edges.writeTo(service.settings);
     service.guess(
         "traces do not separate CPU from waiting; cpu is 10% of the self time, at most 1ms");
-    service.lines.add("endpoints:");
-    endpoints.forEach((name, endpoint) -> {
-      service.lines.add(
-          "  "
-              + (name.matches("(?i)[0-9_].*|true|false|null") ? '"' + name + '"' : name)
-              + ": "
-              + ImportedServiceDraft.comment(
-                  endpoint.operation().map(operation -> operation + "; ").orElse("")
-                      + "spans: "
-                      + endpoint.samples()));
-      service.lines.add("    cpu: " + SpanSelfTimeSplitter.cpu(endpoint));
-      service.lines.add("    wait: " + SpanSelfTimeSplitter.waitTime(endpoint));
-      if (endpoint.errorShare() > 0) {
-        service.lines.add("    errors: " + ImportedScenarioFormatter.share(endpoint.errorShare()));
-      }
-      if (!endpoint.steps().isEmpty()) {
-        service.lines.add("    calls:");
-      }
-      endpoint.steps().forEach(step -> service.lines.add("      - " + step(step, targets)));
-    });
+    MappingBuilder byName = new MappingBuilder();
+    endpoints.forEach((name, endpoint) ->
+        byName
+            .block(name, settings(endpoint, targets))
+            .comment(
+                endpoint.operation().map(operation -> operation + "; ").orElse("")
+                    + "spans: "
+                    + endpoint.samples()));
+    service.settings.block("endpoints", byName);
+  }
+
+  private static MappingBuilder settings(Endpoint endpoint, Function<Call, CallTarget> targets) {
+    MappingBuilder settings =
+        new MappingBuilder()
+            .put("cpu", SpanSelfTimeSplitter.cpu(endpoint))
+            .put("wait", SpanSelfTimeSplitter.waitTime(endpoint));
+    if (endpoint.errorShare() > 0) {
+      settings.put("errors", ImportedScenarioFormatter.share(endpoint.errorShare()));
+    }
+    return settings.list(
+        "calls", Style.BLOCK, endpoint.steps().stream().map(step -> step(step, targets)).toList());
   }
 
   /** Says from which spans the endpoints of a workload come, unless that is obvious. */
@@ -277,15 +287,15 @@ final class TracedEndpointWriter {
     if (own < all) {
       edges.add(
           target.name(),
-          new YamlFlowMapping(),
+          new MappingBuilder(),
           "guess: the retries within one client span are those of the mesh");
     }
     if (own > 1) {
       edges.add(
           target.name(),
-          new YamlFlowMapping()
-              .put("retries", new YamlFlowMapping().put("attempts", Math.min(own, MAX_ATTEMPTS)))
-              .putIfPresent("attemptTimeout", timeout(calls).filter(time -> own == all)),
+          new MappingBuilder()
+              .put("retries", Tree.mapping("attempts", Tree.number(Math.min(own, MAX_ATTEMPTS))))
+              .putText("attemptTimeout", timeout(calls).filter(time -> own == all)),
           "guess: the traces show retries; their backoff is the default");
     }
   }
@@ -297,35 +307,38 @@ final class TracedEndpointWriter {
         .map(time -> SpanSelfTimeSplitter.format(time.toNanos()));
   }
 
-  private static String step(List<Call> calls, Function<Call, CallTarget> targets) {
+  private static Item step(List<Call> calls, Function<Call, CallTarget> targets) {
     Call first = calls.getFirst();
-    String step =
+    List<Tree> parts = calls.stream().map(each -> call(each, targets.apply(each))).toList();
+    return new Item(
         calls.size() > 1 || (first.isConcurrent() && first.times() > 1)
-            ? "parallel: " + calls.stream().map(each -> call(each, targets.apply(each))).toList()
-            : call(first, targets.apply(first));
-    return calls.stream().anyMatch(call -> call.isOptional() || call.timeout().isPresent())
-        ? step + " # guess: from the calls that failed"
-        : step;
+            ? Tree.mapping("parallel", Tree.list(parts))
+            : parts.getFirst(),
+        calls.stream().anyMatch(call -> call.isOptional() || call.timeout().isPresent())
+            ? "guess: from the calls that failed"
+            : "");
   }
 
-  private static String call(Call call, CallTarget callee) {
+  private static Tree call(Call call, CallTarget callee) {
     String target = callee.name() + "/" + call.endpoint();
     if (call.times() == 1
         && call.probability() >= 1
         && !call.isOptional()
         && call.timeout().isEmpty()) {
-      return target;
+      return Tree.text(target);
     }
-    return new YamlFlowMapping()
-        .put("call", target)
-        .putIfPresent("times", Optional.of(call.times()).filter(times -> times > 1))
-        .putIfPresent(
-            "probability",
-            Optional.of(call.probability())
-                .filter(share -> share < 1)
-                .map(ImportedScenarioFormatter::share))
-        .putIfPresent("optional", Optional.of(true).filter(optional -> call.isOptional()))
-        .putIfPresent("timeout", timeout(List.of(call)).filter(time -> call.attempts() == 1))
-        .toString();
+    MappingBuilder settings = new MappingBuilder().put("call", target);
+    if (call.times() > 1) {
+      settings.put("times", call.times());
+    }
+    if (call.probability() < 1) {
+      settings.put("probability", ImportedScenarioFormatter.share(call.probability()));
+    }
+    if (call.isOptional()) {
+      settings.put("optional", true);
+    }
+    return settings
+        .putText("timeout", timeout(List.of(call)).filter(time -> call.attempts() == 1))
+        .build();
   }
 }

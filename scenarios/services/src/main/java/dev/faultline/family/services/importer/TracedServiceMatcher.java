@@ -91,8 +91,7 @@ final class TracedServiceMatcher {
     ImportedServiceDraft service = new ImportedServiceDraft(name, file);
     service.replicas = 2;
     service.maxReplicas = 2;
-    service.set(
-        "replicas", "2 " + ImportedServiceDraft.comment("guess: no manifest describes " + traced));
+    service.settings.put("replicas", 2).comment("guess: no manifest describes " + traced);
     services.add(service);
     return service;
   }

@@ -5,6 +5,7 @@ import static dev.faultline.family.services.importer.ImportDiagnostics.SUSPICIOU
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.family.services.importer.RouteReader.Route;
 import dev.faultline.family.services.importer.RouteRule.Destination;
+import dev.faultline.scenario.tree.Tree;
 import dev.faultline.values.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +24,8 @@ final class TrafficRouter {
 
   /** The largest weight of a route in a scenario. */
   private static final long MAX_WEIGHT = 1_000_000;
+
+  private static final String UNCALLED = "no call is known";
 
   private final ManifestObjects objects;
   private final ServiceDirectory directory;
@@ -278,7 +281,7 @@ final class TrafficRouter {
   }
 
   /** An edge has one policy, so that of the backend with the most requests applies to all. */
-  private YamlFlowMapping edge(
+  private MappingBuilder edge(
       List<Backend> backends, Optional<RouteRule> rule, boolean hasSidecar) {
     Backend main =
         backends.stream()
@@ -287,19 +290,18 @@ final class TrafficRouter {
     ServiceProtocol protocol = main.protocol();
     Optional<String> timeout = rule.flatMap(RouteRule::timeout).map(Durations::format);
     // The application waits as long as its sidecar, and not only for its default timeout.
-    YamlFlowMapping edge = new YamlFlowMapping().putIfPresent("timeout", timeout);
+    MappingBuilder edge = new MappingBuilder().putText("timeout", timeout);
     if (protocol == ServiceProtocol.HTTP2) {
       edge.put("http2", true);
     }
     if (hasSidecar && protocol != ServiceProtocol.TCP) {
-      YamlFlowMapping mesh =
-          destinationRules
-              .mesh(main.service(), main.subset())
-              .putIfPresent("timeout", timeout)
-              .putIfPresent("retries", rule.map(RouteRule::retries));
-      edge.put("mesh", mesh.isEmpty() ? true : mesh)
-          .putIfPresent(
-              "outlierDetection", destinationRules.outlierDetection(main.service(), main.subset()));
+      MappingBuilder mesh =
+          destinationRules.mesh(main.service(), main.subset()).putText("timeout", timeout);
+      rule.ifPresent(given -> mesh.putUnlessEmpty("retries", given.retries()));
+      edge.put("mesh", mesh.isEmpty() ? Tree.truth(true) : mesh.build());
+      destinationRules
+          .outlierDetection(main.service(), main.subset())
+          .ifPresent(detection -> edge.put("outlierDetection", detection));
     }
     return edge;
   }
@@ -312,18 +314,22 @@ final class TrafficRouter {
     }
   }
 
-  /** Returns the section {@code routes}. Those without calls are comments, which a run ignores. */
-  List<String> routeLines() {
-    List<String> lines = new ArrayList<>();
-    routes.forEach((name, route) ->
-        lines.add(
-            "  "
-                + (calledRoutes.contains(name)
-                    ? route.definition()
-                    : "# " + route.definition() + " # no call is known")));
-    if (!lines.isEmpty()) {
-      lines.addFirst(calledRoutes.isEmpty() ? "# routes:" : "routes:");
+  /** Adds the section {@code routes}. Those without calls are comments, which a run ignores. */
+  void writeRoutesTo(MappingBuilder config) {
+    MappingBuilder section = new MappingBuilder();
+    routes.forEach((name, route) -> {
+      if (calledRoutes.contains(name)) {
+        section.put(name, route.definition());
+      } else if (calledRoutes.isEmpty()) {
+        section.put(name, route.definition()).comment(UNCALLED);
+      } else {
+        section.commentOut(new MappingBuilder().put(name, route.definition()).comment(UNCALLED));
+      }
+    });
+    if (!calledRoutes.isEmpty()) {
+      config.block("routes", section);
+    } else if (!routes.isEmpty()) {
+      config.commentOut(new MappingBuilder().block("routes", section));
     }
-    return lines;
   }
 }
