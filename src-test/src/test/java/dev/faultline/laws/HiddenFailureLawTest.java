@@ -156,6 +156,53 @@ class HiddenFailureLawTest {
         exit == 0 ? "PASS" : "messages were lost, which");
   }
 
+  /** Each fault loses about 20 messages, at one subscriber of ten. */
+  @ParameterizedTest
+  @CsvSource({"10, 2, messages were lost", "40, 0, PASS"})
+  void aFaultIsChargedWithTheMessagesThatAnySubscriberLostToIt(int limit, int exit, String words)
+      throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: mqtt, nodes: { subscribers: 10 }, config: { cleanSession: true } }
+        workload: { clients: 2, rate: 20/s, arrivals: constant }
+        faults: [{ every: 15s, from: 5s, for: 1s, crash: { target: s1 } }]
+        checks: [{ requestsLost: '<= %d' }]
+        """;
+
+    assertEnds(run(yaml.formatted(limit)), exit, words);
+  }
+
+  @Test
+  void aLossAfterTheEndOfAFaultCountsDuringIt() throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: mqtt, config: { keepAlive: 2s, reconnectBackoff: 20s..30s, mosquitto: { max_queued_messages: 150 } } }
+        network: { tcp: true }
+        workload: { clients: 2, rate: 20/s }
+        faults: [{ at: 5s, for: 5s, partition: { isolate: s1 } }]
+        checks: [{ availability: { atLeast: 99%, during: faults } }]
+        """;
+
+    assertEnds(run(yaml), 2, "messages were lost");
+  }
+
+  @Test
+  void serviceIsNotBackWhileEveryMessageOfOneDeviceIsLost() throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: mqtt, config: { qos: 0, keepAlive: 60s } }
+        workload: { clients: 2, rate: 20/s }
+        network: { tcp: true }
+        faults: [{ at: 5s, for: 20s, partition: { isolate: c1 } }, { at: 24s, for: 1s, crash: { target: c1 } }]
+        checks: [{ timeToRecover: '< 5s' }]
+        """;
+
+    assertEnds(run(yaml), 2, "messages were lost");
+  }
+
   /** 1.6 % of the operations fail, and 8.2 % of the others lose their message. */
   @ParameterizedTest
   @CsvSource({"91%, 2, messages were lost", "90%, 0, PASS"})

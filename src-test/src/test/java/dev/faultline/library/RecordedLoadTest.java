@@ -35,6 +35,7 @@ class RecordedLoadTest {
         "run --set workload.mix={\"put\":100%}",
         "run --set workload.keys.count=1",
         "run --set workload.clients=200",
+        "run --set pacing.rate=1/s",
         "fuzz --seeds 1 --set workload.rate=900/s",
         "sweep --seeds 1 --vary workload.rate=5/s,900/s"
       })

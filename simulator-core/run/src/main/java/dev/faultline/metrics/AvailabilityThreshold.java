@@ -84,14 +84,16 @@ public record AvailabilityThreshold(Share atLeast, Optional<String> of)
   }
 
   @Override
-  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+  public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     return served(ClientStatistics.of(ending))
-        .filter(all -> isMissedWith(loss, all.share(), new Span(0, ending.duration())))
+        .filter(all -> missesLimitWith(loss, all.share(), new Span(0, ending.duration())))
         .isPresent();
   }
 
-  /** Like {@link #isMissedWith(UnseenLoss, Ending)}, for a period with this share of successes. */
-  boolean isMissedWith(UnseenLoss loss, double served, Span span) {
+  /**
+   * Like {@link #missesLimitWith(UnseenLoss, Ending)}, for a period with this share of successes.
+   */
+  boolean missesLimitWith(UnseenLoss loss, double served, Span span) {
     return served * (1 - loss.extent().shareBetween(span.from(), span.to())) < atLeast.value();
   }
 

@@ -2,9 +2,12 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.figures.UnseenLoss;
+import dev.faultline.history.OperationClass;
+import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.metrics.ErrorBudget.Usage;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
+import dev.faultline.work.Period;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -77,14 +80,28 @@ public record ErrorBudgetThreshold(Threshold threshold)
   }
 
   @Override
-  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+  public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    long worst =
-        Incident.of(ending).stream()
-            .mapToLong(each -> budget.usedBy(each).operations())
-            .max()
-            .orElse(0);
-    return isExceededBy(worst + LossSensitiveGate.operations(loss, ending), budget);
+    return Incident.of(ending).stream()
+        .anyMatch(incident ->
+            isExceededBy(
+                budget.usedBy(incident).operations()
+                    + affected(loss, incident.untilNextFault(), ending),
+                budget));
+  }
+
+  /** Counts the discarded operations of a period, or else estimates those that were held up. */
+  private static long affected(UnseenLoss loss, Span span, Ending ending) {
+    if (!loss.discardedAt().isEmpty()) {
+      return loss.discardedBetween(span.from(), span.to()).size();
+    }
+    Period measured = ending.readings().period();
+    double successes =
+        (double) ClientStatistics.of(ending).measured().counts().of(OperationClass.SUCCEEDED);
+    double shareOfRun =
+        (double) measured.overlap(span.from(), span.to())
+            / (double) measured.overlap(0, ending.duration());
+    return Math.round(successes * shareOfRun * loss.extent().shareBetween(span.from(), span.to()));
   }
 
   private boolean isExceededBy(long badOperations, ErrorBudget budget) {

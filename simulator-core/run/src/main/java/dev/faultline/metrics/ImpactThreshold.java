@@ -164,7 +164,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     @Override
-    public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+    public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
       return threshold.admits(0) && !threshold.admits((double) loss.outageNanos());
     }
 
@@ -254,11 +254,15 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
     }
 
     @Override
-    public boolean isMissedWith(UnseenLoss loss, Ending ending) {
-      long worst = Incident.of(ending).stream().mapToLong(Incident::lost).max().orElse(0);
-      return loss.kind() == UnseenLoss.Kind.DISCARDED
-          && threshold.admits(0)
-          && !threshold.admits((double) (worst + LossSensitiveGate.operations(loss, ending)));
+    public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
+      for (Incident incident : Incident.of(ending)) {
+        Span span = incident.untilNextFault();
+        long lost = incident.lost() + loss.discardedBetween(span.from(), span.to()).size();
+        if (threshold.admits(0) && !threshold.admits((double) lost)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     private Optional<String> missingEvidence(

@@ -38,6 +38,24 @@ record Incident(List<FaultImpact> faults, Ending ending) {
     return Math.min(charged, levels.lost(0, Long.MAX_VALUE));
   }
 
+  /**
+   * Returns the time from its start until the next fault, in which it is charged with unseen
+   * losses.
+   */
+  Span untilNextFault() {
+    long lastStart = faults.getLast().fault().from();
+    return new Span(faults.getFirst().fault().from(), nextFaultAfter(lastStart, ending));
+  }
+
+  /** Returns when the first fault after a time begins, or else the end of the fault phase. */
+  static long nextFaultAfter(long time, Ending ending) {
+    return FaultImpact.of(ending).stream()
+        .mapToLong(impact -> impact.fault().from())
+        .filter(start -> start > time)
+        .min()
+        .orElse(ending.duration());
+  }
+
   boolean affectedClients() {
     return faults.stream().anyMatch(this::affectedClients);
   }

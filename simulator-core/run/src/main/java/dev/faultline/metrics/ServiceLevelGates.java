@@ -43,7 +43,7 @@ public final class ServiceLevelGates {
             problem
                 .unseenLoss()
                 .filter(loss -> all.stream().noneMatch(other -> limits(other, loss)))
-                .filter(loss -> gate.isMissedWith(loss, ending))
+                .filter(loss -> gate.missesLimitWith(loss, ending))
                 .isPresent())
         .findFirst()
         .map(problem ->
@@ -56,6 +56,6 @@ public final class ServiceLevelGates {
   private static boolean limits(Validation gate, UnseenLoss loss) {
     return gate instanceof MetricThreshold figure
         ? loss.figures().stream().map(Metric::key).anyMatch(figure.metricKey()::equals)
-        : gate instanceof ImpactThreshold.WritesLost && loss.kind() == UnseenLoss.Kind.DISCARDED;
+        : gate instanceof ImpactThreshold.WritesLost && !loss.discardedAt().isEmpty();
   }
 }

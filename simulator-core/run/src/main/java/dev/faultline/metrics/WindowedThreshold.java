@@ -108,13 +108,28 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
   }
 
   @Override
-  public boolean isMissedWith(UnseenLoss loss, Ending ending) {
+  public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     if (!(gate instanceof AvailabilityThreshold availability)) {
       return false;
     }
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit(ending), ending);
-    return read(spans(reader, ending), reader::read).stream()
-        .anyMatch(each -> availability.isMissedWith(loss, each.getValue().figure(), each.getKey()));
+    for (Map.Entry<Span, SloGateMeasurement> reading : read(spans(reader, ending), reader::read)) {
+      Span span = reading.getKey();
+      double served = reading.getValue().figure();
+      if (availability.missesLimitWith(loss, served, span)
+          || (window.isEmpty()
+              && availability.missesLimitWith(loss, served, untilLastLoss(span, loss, ending)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A fault's period ends when its clients see no more of it, but it can lose work for longer. */
+  private static Span untilLastLoss(Span period, UnseenLoss loss, Ending ending) {
+    List<Long> later =
+        loss.discardedBetween(period.to(), Incident.nextFaultAfter(period.to() - 1, ending));
+    return later.isEmpty() ? period : new Span(period.from(), later.getLast() + 1);
   }
 
   @Override

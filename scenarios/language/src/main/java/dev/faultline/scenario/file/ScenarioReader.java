@@ -188,7 +188,7 @@ record ScenarioReader(Protocols protocols, Path folder) {
       rejectRemovingLastVoter(read, keys);
       rejectLateStarts(read, keys);
     } else {
-      keys.get("workload").ifPresent(load -> SloGateValidator.refuseOtherLoad(read, load));
+      SloGateValidator.refuseOtherLoad(read, root.tree());
     }
     List<Value> writtenChecks =
         keys.get("checks").map(list -> list.items(grammar.checks())).orElse(List.of());

@@ -22,6 +22,7 @@ import dev.faultline.simulation.Deployment;
 import dev.faultline.values.Durations;
 import dev.faultline.values.MistypedAvailability;
 import dev.faultline.values.Share;
+import dev.faultline.workload.Pacing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,17 +68,23 @@ final class SloGateValidator {
   }
 
   /** Rejects an override of a stored run's load, under which its gates would only seem to hold. */
-  static void refuseOtherLoad(Scenario stored, Value workload) {
-    if (stored.thresholds().isEmpty()
-        || stored.drawsOperations()
-        || !(workload.tree() instanceof Tree.Mapping settings)) {
+  static void refuseOtherLoad(Scenario stored, Tree root) {
+    if (!stored.thresholds().isEmpty() && !stored.drawsOperations()) {
+      refuseOverride(root, "", List.of(Pacing.KEY));
+      root.at(List.of("workload")).ifPresent(load -> refuseOverride(load, "workload.", LOAD_KEYS));
+    }
+  }
+
+  private static void refuseOverride(Tree section, String prefix, List<String> keys) {
+    if (!(section instanceof Tree.Mapping settings)) {
       return;
     }
     for (Tree.Entry setting : settings.entries()) {
-      if (LOAD_KEYS.contains(setting.key()) && Overrides.isOverride(setting)) {
+      if (keys.contains(setting.key()) && Overrides.isOverride(setting)) {
         throw new InputException(
             setting.place(),
-            "the gates would be judged under the recorded operations, which workload."
+            "the gates would be judged under the recorded operations, which "
+                + prefix
                 + setting.key()
                 + " does not change; set it in the original scenario");
       }

@@ -26,6 +26,9 @@ public final class YamlPrinter {
 
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
 
+  /** Matches the words that every YAML parser reads as something else, also as keys. */
+  private static final Pattern NOT_TEXT = Pattern.compile("(?i)null|true|false");
+
   private static final Pattern PATH = Pattern.compile(WORD + "/[A-Za-z0-9_-]+");
 
   /** Matches text that needs no quotes in flow style. */
@@ -221,7 +224,11 @@ public final class YamlPrinter {
   private String key(Entry entry, String separator) {
     String key =
         keys.computeIfAbsent(
-            entry.key(), name -> WORD.matcher(name).matches() ? name : quoted(name));
+            entry.key(),
+            name ->
+                WORD.matcher(name).matches() && !NOT_TEXT.matcher(name).matches()
+                    ? name
+                    : quoted(name));
     return key.length() <= MAX_IMPLICIT_KEY ? key : "? " + key + separator;
   }
 

@@ -86,6 +86,15 @@ public final class DeliveryHistory {
       return published.time();
     }
 
+    public NodeId device() {
+      return published.node();
+    }
+
+    /** Returns whether both are copies of one publication. */
+    public boolean hasSameMessage(Delivery other) {
+      return published.equals(other.published);
+    }
+
     public NodeId subscriber() {
       return subscriber;
     }
@@ -110,6 +119,11 @@ public final class DeliveryHistory {
     /** Returns whether the device saw success, but a client that had subscribed has no copy. */
     public boolean isMissing() {
       return copies == 0 && isCompleted && subscription != null;
+    }
+
+    /** Returns whether it is missing, and no longer guaranteed to arrive. */
+    public boolean isLost() {
+      return isMissing() && !isGuaranteed();
     }
 
     /** Returns whether it is missing although it is guaranteed. */

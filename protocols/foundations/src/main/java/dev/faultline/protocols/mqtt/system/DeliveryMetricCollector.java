@@ -124,10 +124,7 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
   @Override
   public Optional<List<Long>> lossTimes() {
     return Optional.of(
-        history.all().stream()
-            .filter(each -> each.isMissing() && !each.isOutstanding())
-            .map(Delivery::lostAt)
-            .toList());
+        history.all().stream().filter(Delivery::isLost).map(Delivery::lostAt).toList());
   }
 
   @Override
@@ -222,7 +219,6 @@ final class DeliveryMetricCollector implements LostWritesMetricCollector {
   }
 
   private List<Problem> problems(long lost, long dropped, long duplicates, long end) {
-
     Optional<Problem> loss =
         LOST.problemIfAny(lost, "message", "lost")
             .map(problem -> problem.withEquivalentChecks("figure." + SHARE.key()))

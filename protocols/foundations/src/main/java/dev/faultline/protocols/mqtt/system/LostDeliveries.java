@@ -4,10 +4,11 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.UnseenLoss;
 import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
 import dev.faultline.values.BinarySearch;
-import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** When the messages were published that a device saw succeed and a subscriber lost. */
 final class LostDeliveries {
@@ -18,18 +19,16 @@ final class LostDeliveries {
   LostDeliveries(List<Delivery> all) {
     this.completed =
         all.stream().filter(each -> each.isCompleted() && !each.wasLostWithDevice()).toList();
-    this.lost = completed.stream().filter(LostDeliveries::isLost).toList();
-  }
-
-  private static boolean isLost(Delivery delivery) {
-    return delivery.isMissing() && !delivery.isOutstanding();
+    this.lost = completed.stream().filter(Delivery::isLost).toList();
   }
 
   UnseenLoss asUnseenLoss(List<Metric> figures) {
     return new UnseenLoss(
-        UnseenLoss.Kind.DISCARDED,
+        publicationTimes(),
         (from, to) -> (double) count(lost, from, to) / Math.max(1, count(completed, from, to)),
-        longestGap(),
+        Math.max(
+            longestGap(Delivery::subscriber),
+            longestGap(each -> List.of(each.device(), each.subscriber()))),
         figures,
         /* isExpected= */ false);
   }
@@ -40,17 +39,25 @@ final class LostDeliveries {
         each -> each.publishedAt() < to);
   }
 
-  /** Returns the longest period of which one subscriber lost every message. */
-  private long longestGap() {
-    Map<NodeId, Long> gapStarts = new HashMap<>();
+  /** Counts a message once, however many subscribers lost it. */
+  private List<Long> publicationTimes() {
+    return IntStream.range(0, lost.size())
+        .filter(i -> i == 0 || !lost.get(i).hasSameMessage(lost.get(i - 1)))
+        .mapToObj(i -> lost.get(i).publishedAt())
+        .toList();
+  }
+
+  /** Returns the longest period in which every delivery on one route was lost. */
+  private long longestGap(Function<Delivery, Object> routeOf) {
+    Map<Object, Long> gapStarts = new HashMap<>();
     long longest = 0;
     for (Delivery delivery : completed) {
-      if (isLost(delivery)) {
-        long start =
-            gapStarts.computeIfAbsent(delivery.subscriber(), any -> delivery.publishedAt());
+      Object route = routeOf.apply(delivery);
+      if (delivery.isLost()) {
+        long start = gapStarts.computeIfAbsent(route, any -> delivery.publishedAt());
         longest = Math.max(longest, delivery.publishedAt() - start);
       } else {
-        gapStarts.remove(delivery.subscriber());
+        gapStarts.remove(route);
       }
     }
     return longest;

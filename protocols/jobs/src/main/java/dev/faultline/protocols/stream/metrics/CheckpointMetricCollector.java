@@ -181,7 +181,7 @@ final class CheckpointMetricCollector {
   /** The clients write to the input topic, so their operations succeed while the job is down. */
   private UnseenLoss unseenLoss(long end, boolean isExpected) {
     return new UnseenLoss(
-        UnseenLoss.Kind.DOWNTIME,
+        /* discardedAt= */ List.of(),
         (from, to) -> shareDown(period.within(from, Math.min(to, end))),
         job.permanentFailure().isPresent()
             ? Long.MAX_VALUE

@@ -36,7 +36,6 @@ record KubernetesEventPrinter(Rows rows, ClusterLog log) {
 
   /** Adds the pods that were on the hosts of each fault when it began. */
   void pods(RunResult result) {
-
     List<Line> all =
         result.faults().stream()
             .flatMap(fault -> pods(fault, log.podsHitBy(fault)).stream())
