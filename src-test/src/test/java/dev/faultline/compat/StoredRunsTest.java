@@ -142,6 +142,22 @@ class StoredRunsTest {
   }
 
   @Test
+  void anOlderFailureInTheCorpusDoesNotPassBecauseItsTimingChanged() throws IOException {
+    String[] fuzz = {
+      "fuzz", "link/calm", "--seeds=1", "--no-canary", "--jobs=1", "--out=" + folder
+    };
+    // The first campaign claims the folder, so that the second accepts any file in its corpus.
+    InProcess.run(fuzz);
+    Path corpus = Files.createDirectories(folder.resolve("link-calm/fuzz/graveyard"));
+    Files.copy(Release.FIRST.file("failures/primary-backup.yaml"), corpus.resolve("older.yaml"));
+
+    Done campaign = InProcess.run(fuzz);
+
+    assertThat(campaign.output()).containsPattern("still fails +primary-backup/loss-within-lag");
+    assertThat(campaign.exit()).as(campaign.output()).isEqualTo(1);
+  }
+
+  @Test
   void anOlderRecordingWithAnotherVerdictIsUndecided() throws IOException {
     String recording =
         Files.readString(Release.COMPAT.resolve("587f5d9e/recordings/raft/scenario.yaml"));

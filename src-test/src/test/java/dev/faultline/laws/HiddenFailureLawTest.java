@@ -203,6 +203,14 @@ class HiddenFailureLawTest {
     assertEnds(run(yaml), 2, "messages were lost");
   }
 
+  @Test
+  void aDeliveryEndsTheTimeInWhichASubscriberLosesMessages() throws IOException {
+    String twoOutages =
+        LOST_MESSAGES.replace("at: 5s, for: 8s", "every: 8s, from: 3s, until: 12s, for: 2s");
+
+    assertEnds(run(twoOutages + "checks: [{ timeToRecover: '< 6s' }]"), 0, "PASS");
+  }
+
   /** 1.6 % of the operations fail, and 8.2 % of the others lose their message. */
   @ParameterizedTest
   @CsvSource({"91%, 2, messages were lost", "90%, 0, PASS"})

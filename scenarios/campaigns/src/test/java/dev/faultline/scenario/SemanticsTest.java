@@ -3,6 +3,8 @@ package dev.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.campaign.OlderFailures;
+import dev.faultline.campaign.run.SeedRunner;
 import dev.faultline.diagnostic.CommonDiagnostics;
 import dev.faultline.execution.ScenarioDiagnostics;
 import dev.faultline.scenario.file.ScenarioLoader;
@@ -11,8 +13,10 @@ import dev.faultline.values.Semantics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +115,18 @@ class SemanticsTest {
     assertThat(ScenarioDiagnostics.of(older, protocols))
         .as("a default is no setting without effect")
         .noneMatch(CommonDiagnostics.SETTING_NO_EFFECT::matches);
+  }
+
+  @Test
+  void anOlderFailureThatPassesIsRunWithItsOwnSeedAndTheNextTwenty() {
+    Scenario older = read(PLAIN + FOUND + "seed: 100\nduration: 10ms\nrecovery: false");
+    List<Long> seeds = new ArrayList<>();
+    SeedRunner runner =
+        new SeedRunner(protocols)
+            .withListener((scenario, simulation) -> seeds.add(scenario.seed()));
+
+    assertThat(OlderFailures.withFailingSeed(older, runner)).isEqualTo(older);
+    assertThat(seeds).hasSameElementsAs(LongStream.rangeClosed(100, 120).boxed().toList());
   }
 
   @Test

@@ -220,6 +220,21 @@ class ReplayCommandTest {
   }
 
   @Test
+  void whatIfOfAChangedRunIsNondeterminismOnlyWithTheCurrentSemantics() throws IOException {
+    shell.probe("run", shell.scenarioOfThree(SOUND));
+    Path scenario = tamper(shell.results("sound", 1)).resolve("scenario.yaml");
+    Answer current = whatIf("sound", "system.serviceTime=3ms");
+    Files.writeString(
+        scenario, Shell.read(scenario).replaceFirst("semantics: \\d+", "semantics: 7"));
+
+    Answer older = whatIf("sound", "system.serviceTime=3ms");
+
+    assertThat(current.code()).isEqualTo(3);
+    assertThat(older.code()).as(older.err()).isZero();
+    assertThat(older.err()).isEmpty();
+  }
+
+  @Test
   void whatIfShowsBothRunsAndWhereTheyPart() {
     shell.probe("run", shell.scenarioOfThree(SOUND));
     Answer answer = whatIf("sound", "system.serviceTime=3ms");

@@ -3,6 +3,9 @@ package dev.faultline.junit;
 import static dev.faultline.junit.DirectedTestTest.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -23,6 +26,30 @@ class DebuggedSeedTest {
     assertThat(message).startsWith("VIOLATION").contains("seed 7");
     assertThat(protocol.writeThreads()).singleElement().asString().matches("n1 at 0\\.\\d+ s");
     assertThat(Thread.currentThread().getName()).isEqualTo(ownName);
+  }
+
+  @Test
+  void anOlderFailureRunsFurtherSeedsUnlessOneIsDebugged() throws IOException {
+    String older =
+        """
+        semantics: 7
+        seed: 7
+        duration: 10ms
+        system: { protocol: %s }
+        found: { check: linearizable, version: 1.0.0, witness: [a stale read] }
+        """;
+    Path file = failures.path().resolve("older.yaml");
+    Files.writeString(file, older.formatted(protocol.name()));
+    Simulations regression = Simulations.of(protocol, file).seeds(1);
+
+    assertThat(regression.findings()).map(TestResult::title).containsExactly("21 seeds from 7");
+
+    System.setProperty("faultline.seed", "9");
+    Simulations failing =
+        regression.with("workload.rate=1000/s", "checks=[{ latency: { max: '< 1us' } }]");
+    assertThat(failing.findings())
+        .map(TestResult::title)
+        .containsExactly("seed 9", "seed 9, 1 failed");
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
+import dev.faultline.history.LedgerEntry;
 import dev.faultline.history.Operation;
 import dev.faultline.history.OperationClass;
 import dev.faultline.history.Outcome;
@@ -394,6 +395,7 @@ class WorkloadTest {
         .containsExactly(new Outcome.Unknown<>(), UnsentReason.LOAD_ENDED.outcome());
     assertThat(result.traffic().classes().of(OperationClass.OPEN_AT_END)).isEqualTo(2);
     assertThat(result.availability().due()).isEqualTo(2);
+    assertThat(LedgerEntry.of(history.get(1)).type()).isEqualTo(OperationClass.NEVER_STARTED);
     assertThat(result.operations()).hasSize(2);
     assertThat(history.get(0).completed()).isEqualTo(1000 * MILLI);
   }
