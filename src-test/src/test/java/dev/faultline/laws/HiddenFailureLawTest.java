@@ -174,6 +174,42 @@ class HiddenFailureLawTest {
   }
 
   @Test
+  void aHarmlessFaultTakesOverNoLostMessages() throws IOException {
+    String yaml = LOST_MESSAGES.replace("} }]", "} }, { at: 9s, for: 1s, pause: { target: c1 } }]");
+
+    assertEnds(run(yaml + "checks: [{ requestsLost: '<= 120' }]"), 2, "messages were lost");
+  }
+
+  @Test
+  void aFaultIsChargedWithTheQueueThatItDiscards() throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: mqtt, config: { maxInflight: 10, mosquitto: { persistence: false } } }
+        network: { latency: 50ms, tcp: true }
+        workload: { clients: 20, rate: 120/s }
+        faults: [{ at: 40s, for: 200ms, crash: { target: b1 } }]
+        checks: [{ requestsLost: '<= 150' }]
+        """;
+
+    assertEnds(run(yaml), 2, "messages were lost");
+  }
+
+  @Test
+  void aDeviceThatPublishesRarelyDoesNotJoinTwoOutages() throws IOException {
+    String yaml =
+        """
+        duration: 120s
+        system: { protocol: mqtt, config: { cleanSession: true } }
+        workload: { clients: 200, rate: 20/s }
+        faults: [{ every: 20s, from: 10s, for: 1s, crash: { target: s1 } }]
+        checks: [{ timeToRecover: '< 5s' }]
+        """;
+
+    assertEnds(run(yaml), 0, "PASS");
+  }
+
+  @Test
   void aLossAfterTheEndOfAFaultCountsDuringIt() throws IOException {
     String yaml =
         """

@@ -3,11 +3,9 @@ package dev.faultline.metrics;
 import dev.faultline.check.Ending;
 import dev.faultline.figures.UnseenLoss;
 import dev.faultline.history.OperationClass;
-import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.metrics.ErrorBudget.Usage;
 import dev.faultline.values.About;
 import dev.faultline.values.NumberFormats;
-import dev.faultline.work.Period;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -82,26 +80,17 @@ public record ErrorBudgetThreshold(Threshold threshold)
   @Override
   public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    return Incident.of(ending).stream()
-        .anyMatch(incident ->
-            isExceededBy(
-                budget.usedBy(incident).operations()
-                    + affected(loss, incident.untilNextFault(), ending),
-                budget));
+    long heldUp = loss.discardedAt().isEmpty() ? successesIn(loss.outageNanos(), ending) : 0;
+    return Incident.all(ending)
+        .anyMatch(each ->
+            isExceededBy(budget.usedBy(each).operations() + each.discarded(loss) + heldUp, budget));
   }
 
-  /** Counts the discarded operations of a period, or else estimates those that were held up. */
-  private static long affected(UnseenLoss loss, Span span, Ending ending) {
-    if (!loss.discardedAt().isEmpty()) {
-      return loss.discardedBetween(span.from(), span.to()).size();
-    }
-    Period measured = ending.readings().period();
-    double successes =
-        (double) ClientStatistics.of(ending).measured().counts().of(OperationClass.SUCCEEDED);
-    double shareOfRun =
-        (double) measured.overlap(span.from(), span.to())
-            / (double) measured.overlap(0, ending.duration());
-    return Math.round(successes * shareOfRun * loss.extent().shareBetween(span.from(), span.to()));
+  /** Estimates the successes in so much time from their mean rate. */
+  private static long successesIn(long nanos, Ending ending) {
+    long measured = ending.readings().period().overlap(0, ending.duration());
+    long successes = ClientStatistics.of(ending).measured().counts().of(OperationClass.SUCCEEDED);
+    return Math.round((double) successes * Math.min(1, (double) nanos / (double) measured));
   }
 
   private boolean isExceededBy(long badOperations, ErrorBudget budget) {

@@ -255,14 +255,9 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
 
     @Override
     public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
-      for (Incident incident : Incident.of(ending)) {
-        Span span = incident.untilNextFault();
-        long lost = incident.lost() + loss.discardedBetween(span.from(), span.to()).size();
-        if (threshold.admits(0) && !threshold.admits((double) lost)) {
-          return true;
-        }
-      }
-      return false;
+      return threshold.admits(0)
+          && Incident.all(ending)
+              .anyMatch(each -> !threshold.admits((double) (each.lost() + each.discarded(loss))));
     }
 
     private Optional<String> missingEvidence(

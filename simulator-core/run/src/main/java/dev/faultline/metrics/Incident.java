@@ -1,6 +1,7 @@
 package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
+import dev.faultline.figures.UnseenLoss;
 import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
@@ -14,14 +15,19 @@ import java.util.stream.Stream;
 record Incident(List<FaultImpact> faults, Ending ending) {
   /** Returns those that met an operation. A fault that never acted is one by itself. */
   static List<Incident> of(Ending ending) {
+    return all(ending)
+        .filter(incident -> incident.faults.stream().anyMatch(impact -> impact.share().isPresent()))
+        .toList();
+  }
+
+  /** Includes those that met no operation, which can still discard earlier work. */
+  static Stream<Incident> all(Ending ending) {
     return Stream.concat(
             FaultImpactAnalysis.of(ending).stream().flatMap(all -> all.incidents().stream()),
             FaultImpact.of(ending).stream()
                 .filter(impact -> !impact.fault().hasActed())
                 .map(List::of))
-        .filter(group -> group.stream().anyMatch(impact -> impact.share().isPresent()))
-        .map(group -> new Incident(group, ending))
-        .toList();
+        .map(group -> new Incident(group, ending));
   }
 
   /** Returns the period from the first start to the end of the last impact period. */
@@ -39,21 +45,13 @@ record Incident(List<FaultImpact> faults, Ending ending) {
   }
 
   /**
-   * Returns the time from its start until the next fault, in which it is charged with unseen
-   * losses.
+   * Returns the operations whose work its faults discarded, by the lost writes that they are
+   * charged with.
    */
-  Span untilNextFault() {
-    long lastStart = faults.getLast().fault().from();
-    return new Span(faults.getFirst().fault().from(), nextFaultAfter(lastStart, ending));
-  }
-
-  /** Returns when the first fault after a time begins, or else the end of the fault phase. */
-  static long nextFaultAfter(long time, Ending ending) {
-    return FaultImpact.of(ending).stream()
-        .mapToLong(impact -> impact.fault().from())
-        .filter(start -> start > time)
-        .min()
-        .orElse(ending.duration());
+  long discarded(UnseenLoss loss) {
+    long all = loss.discardedAt().size();
+    return Math.min(
+        all, faults.stream().mapToLong(impact -> impact.writesLost().orElse(all)).sum());
   }
 
   boolean affectedClients() {

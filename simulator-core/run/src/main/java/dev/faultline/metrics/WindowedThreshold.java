@@ -12,8 +12,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -113,22 +117,31 @@ public record WindowedThreshold(Validation gate, Optional<Duration> window)
       return false;
     }
     SloGateIntervalEvaluator reader = new SloGateIntervalEvaluator(limit(ending), ending);
-    for (Map.Entry<Span, SloGateMeasurement> reading : read(spans(reader, ending), reader::read)) {
+    List<Map.Entry<Span, SloGateMeasurement>> readings = read(spans(reader, ending), reader::read);
+    NavigableSet<Long> starts =
+        readings.stream()
+            .map(each -> each.getKey().from())
+            .collect(Collectors.toCollection(TreeSet::new));
+    starts.add(Long.MAX_VALUE);
+    for (Map.Entry<Span, SloGateMeasurement> reading : readings) {
       Span span = reading.getKey();
       double served = reading.getValue().figure();
       if (availability.missesLimitWith(loss, served, span)
           || (window.isEmpty()
-              && availability.missesLimitWith(loss, served, untilLastLoss(span, loss, ending)))) {
+              && availability.missesLimitWith(loss, served, untilLastLoss(span, loss, starts)))) {
         return true;
       }
     }
     return false;
   }
 
-  /** A fault's period ends when its clients see no more of it, but it can lose work for longer. */
-  private static Span untilLastLoss(Span period, UnseenLoss loss, Ending ending) {
+  /**
+   * A fault's period ends when its clients see no more of it, but it can lose work until the next
+   * period starts.
+   */
+  private static Span untilLastLoss(Span period, UnseenLoss loss, NavigableSet<Long> starts) {
     List<Long> later =
-        loss.discardedBetween(period.to(), Incident.nextFaultAfter(period.to() - 1, ending));
+        loss.discardedBetween(period.to(), Objects.requireNonNull(starts.ceiling(period.to())));
     return later.isEmpty() ? period : new Span(period.from(), later.getLast() + 1);
   }
 

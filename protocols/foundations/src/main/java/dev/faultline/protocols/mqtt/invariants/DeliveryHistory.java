@@ -146,11 +146,17 @@ public final class DeliveryHistory {
 
     /** Returns whether it is missing because its device crashed just after sending it at QoS 0. */
     public boolean wasLostWithDevice() {
-      return isMissing()
-          && firstHop != null
-          && firstHop.endedByCrash
-          && firstHop.endedAt == lostAt()
+      return wasLostOnFirstHop()
+          && Objects.requireNonNull(firstHop).endedByCrash
           && lostAt() - publishedAt() <= IN_FLIGHT_NANOS;
+    }
+
+    /**
+     * Returns whether it is missing because the connection ended on which its device sent it at QoS
+     * 0.
+     */
+    public boolean wasLostOnFirstHop() {
+      return isMissing() && firstHop != null && firstHop.hasEnded && firstHop.endedAt == lostAt();
     }
 
     private boolean isAwaited() {

@@ -4,10 +4,12 @@ import dev.faultline.figures.Metric;
 import dev.faultline.figures.UnseenLoss;
 import dev.faultline.protocols.mqtt.invariants.DeliveryHistory.Delivery;
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** When the messages were published that a device saw succeed and a subscriber lost. */
@@ -27,8 +29,8 @@ final class LostDeliveries {
         publicationTimes(),
         (from, to) -> (double) count(lost, from, to) / Math.max(1, count(completed, from, to)),
         Math.max(
-            longestGap(Delivery::subscriber),
-            longestGap(each -> List.of(each.device(), each.subscriber()))),
+            longestGap(Delivery::subscriber, Delivery::isLost),
+            longestGap(Delivery::device, Delivery::wasLostOnFirstHop)),
         figures,
         /* isExpected= */ false);
   }
@@ -47,17 +49,19 @@ final class LostDeliveries {
         .toList();
   }
 
-  /** Returns the longest period in which every delivery on one route was lost. */
-  private long longestGap(Function<Delivery, Object> routeOf) {
-    Map<Object, Long> gapStarts = new HashMap<>();
+  /**
+   * Returns the longest period in which every delivery to or from one node was lost in some way.
+   */
+  private long longestGap(Function<Delivery, NodeId> nodeOf, Predicate<Delivery> isLost) {
+    Map<NodeId, Long> gapStarts = new HashMap<>();
     long longest = 0;
     for (Delivery delivery : completed) {
-      Object route = routeOf.apply(delivery);
-      if (delivery.isLost()) {
-        long start = gapStarts.computeIfAbsent(route, any -> delivery.publishedAt());
+      NodeId node = nodeOf.apply(delivery);
+      if (isLost.test(delivery)) {
+        long start = gapStarts.computeIfAbsent(node, any -> delivery.publishedAt());
         longest = Math.max(longest, delivery.publishedAt() - start);
       } else {
-        gapStarts.remove(route);
+        gapStarts.remove(node);
       }
     }
     return longest;
