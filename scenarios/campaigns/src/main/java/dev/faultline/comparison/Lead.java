@@ -96,9 +96,13 @@ public record Lead<T>(RankedFigure figure, List<T> ahead, List<T> behind, boolea
       }
     }
     // The ends of a gradual series can differ although no two neighbours do.
+    // Here one pair suffices, so the limits grow with the number of pairs.
     List<Entry<T>> best = sorted.subList(0, 1);
+    long pairs = (long) size * (size - 1) / 2;
     List<Entry<T>> behind =
-        sorted.stream().filter(entry -> separates(figure, best, List.of(entry))).toList();
+        sorted.stream()
+            .filter(entry -> figure.separates(best.getFirst().seeds(), entry.seeds(), pairs))
+            .toList();
     return behind.isEmpty() ? Optional.empty() : Optional.of(of(figure, best, behind, false));
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.comparison;
 
+import dev.faultline.random.NormalQuantile;
 import dev.faultline.reports.plot.SeedSpread;
 import dev.faultline.scenario.NetworkSection;
 import dev.faultline.scenario.Scenario;
@@ -33,6 +34,11 @@ public enum RankedFigure {
    * all runs of one system and in none of the other's more than once in a hundred comparisons.
    */
   private static final int SEEDS_AGAINST_BAD_LUCK = 4;
+
+  private static final double MIN_Z_SCORE = 3;
+
+  /** The accepted chance that the rank test separates any pair of many equal systems. */
+  private static final double FAMILYWISE_ERROR_RATE = 0.01;
 
   /** However certain a smaller difference is, it is no reason to choose a system. */
   private static final double MIN_RATIO = 1.05;
@@ -107,6 +113,11 @@ public enum RankedFigure {
 
   /** Returns whether the first system is better by more than seeds alone explain. */
   public boolean separates(List<Sample> better, List<Sample> worse) {
+    return separates(better, worse, 1);
+  }
+
+  /** Like {@link #separates(List, List)}, for a pair that was selected from this many pairs. */
+  boolean separates(List<Sample> better, List<Sample> worse, long pairs) {
     int seeds = Math.min(better.size(), worse.size());
     if (seeds == 0 || !agreesWithLosses(better, worse)) {
       return false;
@@ -122,14 +133,16 @@ public enum RankedFigure {
     if (isLarge(/* low= */ ahead.high(), /* high= */ behind.low(), isSteady)) {
       return true;
     }
-    if (seeds >= SEEDS_FOR_RANK_TEST) {
-      return behind.middle() > MIN_RATIO * ahead.middle()
-          && ranksLower(costs(better), costs(worse));
+    if (seeds >= SEEDS_FOR_RANK_TEST
+        && behind.middle() > MIN_RATIO * ahead.middle()
+        && RankSumTest.zScore(costs(better), costs(worse)) > minZScore(pairs)) {
+      return true;
     }
+    // Ranks cannot show how far apart two ranges are, so among many pairs they may be too weak.
     double widths = (ahead.high() - ahead.low()) + (behind.high() - behind.low());
     return seeds >= MIN_SEEDS_FOR_SPREAD
         && behind.low() > MIN_RATIO_FEW_SEEDS * ahead.high()
-        && (behind.low() - ahead.high()) * (seeds - 1) > MIN_GAP_IN_WIDTHS * widths;
+        && behind.low() - ahead.high() > minGapInWidths(seeds, pairs) * widths;
   }
 
   /** A few operations prove nothing, and a system must not look faster by dropping slow ones. */
@@ -176,13 +189,19 @@ public enum RankedFigure {
 
   /** Returns whether the first values are significantly lower, by the Mann-Whitney test. */
   public static boolean ranksLower(List<Double> lower, List<Double> higher) {
-    long surplus = 0;
-    for (double one : lower) {
-      for (double other : higher) {
-        surplus += Integer.signum(Double.compare(other, one));
-      }
-    }
-    long pairs = (long) lower.size() * higher.size();
-    return Significance.exceedsNoise(surplus, pairs * (lower.size() + higher.size() + 1) / 3);
+    return RankSumTest.zScore(lower, higher) > MIN_Z_SCORE;
+  }
+
+  /** Bonferroni's correction, which never asks for less than a single pair needs. */
+  private static double minZScore(long pairs) {
+    return Math.max(MIN_Z_SCORE, -NormalQuantile.at(FAMILYWISE_ERROR_RATE / 2 / (double) pairs));
+  }
+
+  /**
+   * The chance that a gap exceeds x widths falls like x to the power of the degrees of freedom, so
+   * this limit is exceeded as often among all pairs as the plain one is by a single pair.
+   */
+  private static double minGapInWidths(int seeds, long pairs) {
+    return MIN_GAP_IN_WIDTHS / (seeds - 1) * StrictMath.pow((double) pairs, 1.0 / (2 * seeds - 2));
   }
 }

@@ -7,10 +7,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeadTest {
   private static final long DUE = 2_000;
@@ -203,5 +207,70 @@ class LeadTest {
         .isEqualTo(", although availability ranges from 75.9 % to 87.4 %");
     assertThat(Lead.noWinnerDetail(List.of(similar, worse), List::of))
         .isEqualTo(" in availability or latency");
+  }
+
+  @Test
+  void lossesUnderSomeSeedsLoseAgainstNoLossAtAll() {
+    double[] sometimes =
+        IntStream.range(0, 100).mapToDouble(seed -> seed < 24 ? 0.97 : 1).toArray();
+    double[] never = DoubleStream.generate(() -> 1).limit(100).toArray();
+
+    assertThat(lead(List.of(available(never), available(sometimes))))
+        .isEqualTo("a has higher availability than b");
+  }
+
+  /** Most seeds lose nothing, so most ranks are tied. */
+  @ParameterizedTest
+  @ValueSource(ints = {10, 30, 100})
+  void theRankTestRarelySeparatesEqualSamplesWithTies(int seeds) {
+    Random random = new Random(seeds);
+    Supplier<List<Double>> losses =
+        () -> random.doubles(seeds).map(u -> u < 0.75 ? 0 : Math.floor(u * 20)).boxed().toList();
+    int trials = 4000;
+
+    long separated =
+        IntStream.range(0, trials)
+            .filter(trial -> RankedFigure.ranksLower(losses.get(), losses.get()))
+            .count();
+
+    assertThat((double) separated / trials).isLessThan(0.003);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 10", "5, 10", "20, 10", "50, 10", "20, 30", "20, 3", "20, 5"})
+  void equalSystemsRarelyHaveALeadHoweverManyTheyAre(int systems, int seeds) {
+    Random random = new Random(systems);
+    int trials = 500;
+
+    long leads =
+        IntStream.range(0, trials)
+            .filter(trial -> !lead(series(random, systems, seeds, 1, 0.3)).equals(NONE))
+            .count();
+
+    assertThat((double) leads / trials).isLessThan(0.02);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 10", "20, 10", "50, 10", "20, 3"})
+  void theEndsOfAGradualSeriesDifferHoweverLongItIs(int systems, int seeds) {
+    double step = Math.pow(3, 1.0 / (systems - 1));
+
+    assertThat(lead(series(new Random(1), systems, seeds, step, 0.05))).contains("a lower p99");
+  }
+
+  /**
+   * Returns systems with a log-normal p99, whose median grows by a factor from each to the next.
+   */
+  private static List<List<Sample>> series(
+      Random random, int systems, int seeds, double step, double sigma) {
+    return IntStream.range(0, systems)
+        .mapToObj(system ->
+            p99(
+                true,
+                DoubleStream.generate(() ->
+                        100 * Math.pow(step, system) * Math.exp(sigma * random.nextGaussian()))
+                    .limit(seeds)
+                    .toArray()))
+        .toList();
   }
 }

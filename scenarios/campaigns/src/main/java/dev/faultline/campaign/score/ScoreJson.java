@@ -110,7 +110,12 @@ public final class ScoreJson {
   }
 
   private static void ratio(ObjectNode node, Ratio ratio) {
-    node.put("ratio", ratio.value()).put("low", ratio.low()).put("high", ratio.high());
+    node.put("ratio", ratio.value());
+    if (ratio.hasInterval()) {
+      node.put("low", ratio.low()).put("high", ratio.high());
+    } else {
+      node.putNull("low").putNull("high");
+    }
   }
 
   private void baseline(ArrayNode correct) {

@@ -181,6 +181,9 @@ public final class ScoreTable {
   }
 
   private static String formatRatio(Ratio ratio) {
+    if (!ratio.hasInterval()) {
+      return String.format(Locale.ROOT, "%.2f", ratio.value());
+    }
     String formatRatio =
         String.format(Locale.ROOT, "%.2f (%.2f to %.2f)", ratio.value(), ratio.low(), ratio.high());
     return ratio.isBetter() || ratio.isWorse() ? "**" + formatRatio + "**" : formatRatio;

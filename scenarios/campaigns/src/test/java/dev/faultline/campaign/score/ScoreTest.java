@@ -15,9 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScoreTest {
   private static final Flaw R01 = new Flaw("R01", "Commits by counting.", "a paper");
@@ -92,6 +97,53 @@ class ScoreTest {
     assertThat(Ratio.of(slow, fast).isBetter()).isTrue();
     assertThat(Ratio.of(fast, slow).value()).isEqualTo(0.5, within(1e-9));
     assertThat(Ratio.of(fast, slow).isWorse()).isTrue();
+  }
+
+  /** The seeds until a failure are geometric; the second strategy needs half as many on average. */
+  @ParameterizedTest
+  @CsvSource({
+    "2, 30, 0.97",
+    "3, 30, 1",
+    "5, 30, 0.97",
+    "20, 30, 0.97",
+    "5, 2, 0.97",
+    "20, 2, 0.97"
+  })
+  void theIntervalCoversTheTrueRatioAsOftenAsItSays(int campaigns, int meanSeeds, double atMost) {
+    Random random = new Random(campaigns);
+    IntFunction<int[]> draw =
+        mean ->
+            random
+                .doubles(campaigns)
+                .mapToInt(u -> 1 + (int) (Math.log(1 - u) / Math.log(1 - 1.0 / mean)))
+                .toArray();
+    int trials = 2000;
+
+    long covering =
+        Stream.generate(() ->
+                Ratio.of(
+                    List.of(tally(R01, Search.RANDOM, draw.apply(2 * meanSeeds))),
+                    List.of(tally(R01, Search.PCT, draw.apply(meanSeeds)))))
+            .limit(trials)
+            .filter(ratio -> ratio.low() <= 2 && 2 <= ratio.high())
+            .count();
+
+    assertThat((double) covering / trials).isBetween(0.935, atMost);
+  }
+
+  @Test
+  void oneCampaignGivesNoInterval() {
+    Ratio ratio =
+        Ratio.of(List.of(tally(R01, Search.RANDOM, 90)), List.of(tally(R01, Search.PCT, 3)));
+
+    assertThat(ratio.hasInterval()).isFalse();
+    assertThat(ratio.isBetter()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 12.706", "2, 4.303", "3, 3.182", "4, 2.776", "19, 2.093", "1000, 1.962"})
+  void theCriticalValuesAreThoseOfTheTables(int degreesOfFreedom, double t) {
+    assertThat(StudentT.criticalValue(0.95, degreesOfFreedom)).isCloseTo(t, within(0.001));
   }
 
   @Test
