@@ -79,7 +79,9 @@ record ScenarioGrammar(
   static final Codec<String> NAME =
       Codecs.pattern(
           "a name of up to 100 letters, digits, '-', '_' and '.', a letter or a digit first",
-          "^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}_.-]{0,99}$");
+          "^[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}_.-]{0,99}$",
+          // Python's regular expressions have no Unicode properties.
+          "^([A-Za-z0-9]|[^\\x00-\\x7F])([A-Za-z0-9_.-]|[^\\x00-\\x7F]){0,99}$");
 
   private static final Codec<Long> FINGERPRINT =
       Codecs.text(

@@ -34,7 +34,10 @@ public final class ScenarioSchema {
     grammar.language().addSectionsTo(topLevel, schemas, grammar.codecs());
     ObjectNode definitions = schemas.definitions();
     // Keys that begin with x- hold YAML anchors, and the loader ignores them.
-    definitions.withObjectProperty("Scenario").putObject("patternProperties").putObject("^x-");
+    definitions
+        .withObjectProperty("Scenario")
+        .withObjectProperty("patternProperties")
+        .putObject("^x-");
     schema.set("definitions", definitions);
     return JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)

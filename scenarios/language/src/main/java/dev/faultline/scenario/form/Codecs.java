@@ -173,9 +173,20 @@ public final class Codecs {
     return roster;
   }
 
-  /** Returns the codec for text that matches a regular expression, valid in JavaScript too. */
+  /**
+   * Returns the codec for text that matches a regular expression, valid in JavaScript and Python
+   * too.
+   */
   public static Codec<String> pattern(String what, String pattern) {
-    return new PatternCodec(what, Pattern.compile(pattern));
+    return pattern(what, pattern, pattern);
+  }
+
+  /**
+   * Like {@link #pattern(String, String)}, with a portable pattern for the schema that accepts at
+   * least as much.
+   */
+  public static Codec<String> pattern(String what, String pattern, String schemaPattern) {
+    return new PatternCodec(what, Pattern.compile(pattern), schemaPattern);
   }
 
   /** Returns the codec for a type with its own text format; see {@link TextCodec}. */

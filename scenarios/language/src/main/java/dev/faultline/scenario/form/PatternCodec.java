@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Codec for text that matches a regular expression, such as an id. */
-record PatternCodec(String what, Pattern pattern) implements Codec<String> {
+record PatternCodec(String what, Pattern pattern, String schemaPattern) implements Codec<String> {
   @Override
   public String read(Value value) {
     String text = value.scalar(this, Kind.TEXT);
@@ -23,6 +23,6 @@ record PatternCodec(String what, Pattern pattern) implements Codec<String> {
 
   @Override
   public ObjectNode schema(Schemas schemas) {
-    return schemas.text(pattern.pattern());
+    return schemas.text(schemaPattern);
   }
 }

@@ -150,10 +150,12 @@ public record RenamedScenarioKeys(SortedMap<String, String> currentByFormer) {
   public ObjectNode addTo(ObjectNode schema) {
     currentByFormer.forEach((former, current) -> {
       if (schema.path("properties").get(current) instanceof ObjectNode property) {
-        // Editors that are based on the JSON language server of VS Code read these two keywords.
-        ObjectNode alias = property.deepCopy().put("doNotSuggest", true);
-        alias.put("deprecationMessage", "The former name of " + current + ".");
-        schema.withObjectProperty("properties").set(former, alias);
+        // Editors accept a key that matches a pattern, but do not suggest it.
+        schema
+            .withObjectProperty("patternProperties")
+            .set(
+                "^" + former + "$",
+                property.deepCopy().put("description", "The former name of " + current + "."));
         schema
             .withObjectProperty("dependencies")
             .putObject(former)

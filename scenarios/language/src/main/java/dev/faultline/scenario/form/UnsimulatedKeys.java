@@ -44,7 +44,7 @@ final class UnsimulatedKeys {
             .toList();
     if (!patterns.isEmpty()) {
       schema
-          .putObject("patternProperties")
+          .withObjectProperty("patternProperties")
           .putObject("^(" + String.join("|", patterns).replace(".", "\\.") + ")")
           .put("description", "Accepted, but not simulated.");
     }
