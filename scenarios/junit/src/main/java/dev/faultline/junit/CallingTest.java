@@ -1,6 +1,7 @@
 package dev.faultline.junit;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.platform.commons.annotation.Testable;
@@ -20,7 +21,12 @@ final class CallingTest {
             .walk(frames ->
                 frames
                     .dropWhile(frame ->
-                        Set.of(CallingTest.class, DirectedTest.class, DirectedTestVerdict.class)
+                        Set.of(
+                                CallingTest.class,
+                                Simulations.class,
+                                Optional.class,
+                                DirectedTest.class,
+                                DirectedTestVerdict.class)
                             .contains(frame.getDeclaringClass()))
                     .toList());
     StackWalker.StackFrame test =

@@ -8,12 +8,14 @@ import java.lang.annotation.Target;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs a scenario under many seeds. Each seed that does not end as the scenario expects becomes a
- * failed invocation, with the command that replays it. The last invocation represents all seeds: it
- * fails if they are undecided, and otherwise runs the method, which may take a {@link
- * SimulationReport}.
+ * Runs a scenario under many seeds. The first invocation runs all seeds, after {@code @BeforeEach}
+ * and within {@code @Timeout}. It fails if they are undecided, and otherwise runs the method, which
+ * may take a {@link SimulationReport}. Each seed that does not end as the scenario expects then
+ * becomes a failed invocation, with the command that replays it.
  *
  * <pre>{@code
  * @SimulationTest(scenario = "scenarios/crashes.yaml", seeds = 200)
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @TestTemplate
+@Execution(ExecutionMode.SAME_THREAD) // The first invocation decides which others there are.
 @ExtendWith(SimulationTestExtension.class)
 @API(status = API.Status.STABLE)
 public @interface SimulationTest {

@@ -1,23 +1,39 @@
 package dev.faultline.junit;
 
+import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Turns the results of a {@link SimulationTest} into test invocations as they arrive. */
+/**
+ * Turns a {@link SimulationTest} into invocations. The first runs all seeds, so that
+ * {@code @BeforeEach} precedes them and {@code @Timeout} limits them. Each further one reports a
+ * failed seed.
+ */
 final class SimulationTestExtension implements TestTemplateInvocationContextProvider {
+
   @Override
   public boolean supportsTestTemplate(ExtensionContext context) {
     return AnnotationSupport.isAnnotated(context.getTestMethod(), SimulationTest.class);
@@ -29,6 +45,16 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     SimulationTest test =
         AnnotationSupport.findAnnotation(context.getTestMethod(), SimulationTest.class)
             .orElseThrow();
+    SeedsOfTest seeds = new SeedsOfTest(() -> simulations(test, context).findings());
+    // JUnit asks for the next invocation only after it has executed the previous one.
+    return Stream.iterate(
+            0,
+            index -> index == 0 || seeds.mayHaveFailures(index, test.stopAfter()),
+            index -> index + 1)
+        .map(index -> index == 0 ? new AllSeeds(seeds) : new FailedSeed(seeds, index - 1));
+  }
+
+  private static Simulations simulations(SimulationTest test, ExtensionContext context) {
     Class<?> type = context.getRequiredTestClass();
     return Simulations.of(scenario(test.scenario(), type), type.getClassLoader())
         .with(test.set())
@@ -36,9 +62,7 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
         .from(test.firstSeed())
         .swarm(test.swarm())
         .stopAfter(test.stopAfter())
-        .in(type.getSimpleName() + "." + context.getRequiredTestMethod().getName())
-        .findings()
-        .map(Invocation::new);
+        .in(type.getSimpleName() + "." + context.getRequiredTestMethod().getName());
   }
 
   private static Path scenario(String name, Class<?> type) {
@@ -55,33 +79,125 @@ final class SimulationTestExtension implements TestTemplateInvocationContextProv
     }
   }
 
-  /** Fails before the test method runs if the result has a problem, or else injects the report. */
-  private record Invocation(TestResult finding)
-      implements TestTemplateInvocationContext, BeforeEachCallback, ParameterResolver {
-    @Override
-    public String getDisplayName(int invocationIndex) {
-      return finding.title();
+  /** The seeds of one test, which are run by whichever of its invocations is executed first. */
+  private static final class SeedsOfTest {
+    private final Supplier<Stream<TestResult>> results;
+
+    // A timeout may abandon the thread that writes these.
+    private final List<TestResult> failures = new CopyOnWriteArrayList<>();
+    private volatile @Nullable TestResult summary;
+    private volatile boolean wasAttempted;
+
+    private final AtomicBoolean hasRun = new AtomicBoolean();
+
+    SeedsOfTest(Supplier<Stream<TestResult>> results) {
+      this.results = results;
     }
 
+    void runOnce() {
+      if (!hasRun.getAndSet(true)) {
+        results
+            .get()
+            .forEach(result -> {
+              if (result.report().isPresent()) {
+                summary = result;
+              } else {
+                failures.add(result);
+              }
+            });
+      }
+    }
+
+    /**
+     * The failures are unknown if JUnit has skipped the first invocation, as it does to repeat a
+     * failed one alone.
+     */
+    boolean mayHaveFailures(int count, int stopAfter) {
+      return count <= (wasAttempted ? failures.size() : stopAfter);
+    }
+
+    Optional<TestResult> failure(int index) {
+      return failures.stream().skip(index).findFirst();
+    }
+  }
+
+  /** An invocation that replaces the call of the test method. */
+  private interface SeedsInvocation
+      extends TestTemplateInvocationContext,
+          BeforeEachCallback,
+          ParameterResolver,
+          InvocationInterceptor {
+    SeedsOfTest seeds();
+
     @Override
-    public List<Extension> getAdditionalExtensions() {
+    default List<Extension> getAdditionalExtensions() {
       return List.of(this);
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
-      finding.raise();
+    default void beforeEach(ExtensionContext context) {
+      seeds().wasAttempted = true;
     }
 
     @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-      return parameter.getParameter().getType() == SimulationReport.class;
+    default boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+      return parameter.getParameter().getType() == SimulationReport.class
+          && parameter.getDeclaringExecutable().equals(context.getRequiredTestMethod());
+    }
+
+    /** JUnit resolves the parameters before the seeds have run, so the report is inserted later. */
+    @Override
+    default @Nullable Object resolveParameter(
+        ParameterContext parameter, ExtensionContext context) {
+      return null;
+    }
+  }
+
+  /** Fails if the seeds together have a problem, and otherwise calls the test method. */
+  private record AllSeeds(SeedsOfTest seeds) implements SeedsInvocation {
+    @Override
+    public String getDisplayName(int invocationIndex) {
+      return "all seeds";
     }
 
     @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-      // The method of a failed seed is never reached.
-      return finding.report().orElseThrow();
+    public void interceptTestTemplateMethod(
+        Invocation<Void> invocation,
+        ReflectiveInvocationContext<Method> call,
+        ExtensionContext context) {
+      invocation.skip();
+      seeds.runOnce();
+      TestResult summary = seeds.summary;
+      // A hang ends the test without a summary.
+      Assumptions.assumeTrue(summary != null, "a failed seed ended the test");
+      context.publishReportEntry("seeds", Objects.requireNonNull(summary).title());
+      summary.raise();
+      Object[] arguments = call.getArguments().toArray();
+      Class<?>[] types = call.getExecutable().getParameterTypes();
+      for (int i = 0; i < types.length; i++) {
+        if (types[i] == SimulationReport.class) {
+          arguments[i] = summary.report().orElseThrow();
+        }
+      }
+      ReflectionSupport.invokeMethod(
+          call.getExecutable(), call.getTarget().orElseThrow(), arguments);
+    }
+  }
+
+  private record FailedSeed(SeedsOfTest seeds, int index) implements SeedsInvocation {
+    @Override
+    public String getDisplayName(int invocationIndex) {
+      return seeds.failure(index).map(TestResult::title).orElse("failure " + (index + 1));
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+        Invocation<Void> invocation,
+        ReflectiveInvocationContext<Method> call,
+        ExtensionContext context) {
+      invocation.skip();
+      seeds.runOnce();
+      seeds.failure(index).ifPresent(TestResult::raise);
     }
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -47,7 +48,7 @@ public final class Simulations {
   private int stopAfter = 3;
   private Duration patience = Swarm.DEFAULT_HANG_TIMEOUT;
   private boolean swarm;
-  private String folder = "";
+  private Optional<String> folder = Optional.empty();
 
   private Simulations(ScenarioUnderTest subject) {
     this.subject = subject;
@@ -121,9 +122,12 @@ public final class Simulations {
     return this;
   }
 
-  /** Sets the subfolder for the failures of this test. */
+  /**
+   * Sets the subfolder for the failures of this test, which is otherwise named after the calling
+   * test.
+   */
   Simulations in(String name) {
-    folder = name;
+    folder = Optional.of(name);
     return this;
   }
 
@@ -135,12 +139,14 @@ public final class Simulations {
   }
 
   /**
-   * The tests, for a method with {@code @TestFactory}. The seeds are run as the stream is read.
+   * The tests, for a method with {@code @TestFactory}. The seeds are run at once, since
+   * {@code @Timeout} limits only that method.
    *
    * @throws ScenarioException when the scenario cannot be used
    */
   public Stream<DynamicTest> tests() {
-    return findings().map(finding -> DynamicTest.dynamicTest(finding.title(), finding::raise));
+    return findings().toList().stream()
+        .map(finding -> DynamicTest.dynamicTest(finding.title(), finding::raise));
   }
 
   Stream<TestResult> findings() {
@@ -207,13 +213,14 @@ public final class Simulations {
     if (!isDrawn(scenario)) {
       return scenario::withSeed;
     }
+    TestFailureFileWriter files = failureFiles();
     return SeedSystemProperties.only().isPresent()
-        ? seed -> debuggedScenario(scenario, seed)
+        ? seed -> debuggedScenario(scenario, seed, files)
         : new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario);
   }
 
-  private Scenario debuggedScenario(Scenario base, long seed) {
-    Path failure = TestFailureFileWriter.below(folder).folderOf(base, seed);
+  private Scenario debuggedScenario(Scenario base, long seed, TestFailureFileWriter files) {
+    Path failure = files.folderOf(base, seed);
     Swarm swarm = new Swarm(subject.protocols()).withoutWatchdog();
     return DrawnScenarioFile.read(failure, base, subject.protocols())
         .orElseGet(
@@ -236,7 +243,10 @@ public final class Simulations {
   }
 
   private TestFailureMessageBuilder failureText(Scenario written, Duration hangTimeout) {
-    return new TestFailureMessageBuilder(
-        written, subject.protocols(), TestFailureFileWriter.below(folder), hangTimeout);
+    return new TestFailureMessageBuilder(written, subject.protocols(), failureFiles(), hangTimeout);
+  }
+
+  private TestFailureFileWriter failureFiles() {
+    return TestFailureFileWriter.below(folder.orElseGet(CallingTest::name));
   }
 }

@@ -46,7 +46,7 @@ final class TestFailureFileWriter {
     this.out = out;
   }
 
-  /** Returns the files of the test with this subfolder; the empty name stands for none. */
+  /** Returns the files of the test with this subfolder. */
   static TestFailureFileWriter below(String test) {
     Path root =
         Path.of(System.getProperty("faultline.out", defaultRoot().toString())).toAbsolutePath();

@@ -6,9 +6,13 @@ import dev.faultline.protocols.raft.system.RaftProtocol;
 import dev.faultline.testkit.ProbeProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests as users write them, most of which fail; {@link SimulationTestTest} runs them. */
 final class Fixture {
@@ -79,6 +83,32 @@ final class Fixture {
     }
   }
 
+  static class Prepared {
+    @BeforeEach
+    void limitTheSeeds() {
+      System.setProperty("faultline.seeds", "2");
+    }
+
+    @SimulationTest(
+        scenario = FORGOTTEN_VOTE,
+        set = {"system.flaw=null", "duration=1s"})
+    void seesItsSetUp(TestInfo test, SimulationReport report) {
+      assertThat(report.counts().total()).isEqualTo(2);
+      assertThat(test.getDisplayName()).isEqualTo("all seeds");
+    }
+  }
+
+  @Timeout(value = 200, unit = TimeUnit.MILLISECONDS)
+  static class TooSlow {
+    @SimulationTest(scenario = FORGOTTEN_VOTE, seeds = 1_000_000, set = "system.flaw=null")
+    void template() {}
+
+    @TestFactory
+    Stream<DynamicTest> factory() {
+      return Simulations.of(new RaftProtocol()).seeds(1_000_000).tests();
+    }
+  }
+
   static class Drawn {
     @TestFactory
     Stream<DynamicTest> correct() {
@@ -120,9 +150,8 @@ final class Fixture {
   static class Interrupted {
     @TestFactory
     Stream<DynamicTest> isInterrupted() {
-      Stream<DynamicTest> tests = Simulations.of(new RaftProtocol()).seeds(1000).tests();
       Thread.currentThread().interrupt();
-      return tests;
+      return Simulations.of(new RaftProtocol()).seeds(1000).tests();
     }
   }
 

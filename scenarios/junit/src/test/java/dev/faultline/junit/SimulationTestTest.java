@@ -20,11 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** What users of the extension see in their reports. */
 @Tag("system")
 @Isolated("sets system properties and looks at all threads")
 class SimulationTestTest {
+  private static final Invocation ALL_SEEDS = new Invocation("all seeds", Optional.empty());
+
   @TempDir private Path folder;
 
   @BeforeEach
@@ -43,7 +46,7 @@ class SimulationTestTest {
   void eachFailedSeedIsANamedInvocationAndPassedOnesAreNot() {
     List<Invocation> invocations = Invocations.of(Fixture.Flawed.class);
     assertThat(invocations).hasSize(3);
-    assertThat(invocations.subList(0, 2))
+    assertThat(invocations.subList(1, 3))
         .allSatisfy(seed -> {
           assertThat(seed.name()).matches("seed 1[0-9][0-9]");
           assertThat(seed.failure().orElseThrow())
@@ -51,8 +54,32 @@ class SimulationTestTest {
               .contains("(raft/one-vote-per-term)\nforgotten-vote, " + seed.name(), "crashes")
               .contains("-Dfaultline.seed=" + seed.name().substring(5));
         });
-    assertThat(invocations.getLast().name()).matches("[0-9]+ seeds from 100, 2 failed");
-    assertThat(invocations.getLast().failure()).isEmpty();
+    assertThat(invocations.getFirst()).isEqualTo(ALL_SEEDS);
+  }
+
+  @Test
+  void aFailedSeedFailsAgainIfItIsRepeatedAlone() {
+    Invocation second = Invocations.of(Fixture.Flawed.class).getLast();
+
+    List<Invocation> alone =
+        Invocations.of(
+            DiscoverySelectors.selectIteration(
+                DiscoverySelectors.selectMethod(Fixture.Flawed.class, "electsOneLeader"), 2));
+
+    assertThat(alone).extracting(Invocation::failure).containsExactly(second.failure());
+  }
+
+  @Test
+  void beforeEachPrecedesTheSeeds() {
+    assertThat(Invocations.of(Fixture.Prepared.class)).containsExactly(ALL_SEEDS);
+  }
+
+  @Test
+  void aTimeoutEndsTheSeeds() {
+    assertThat(Invocations.of(Fixture.TooSlow.class))
+        .hasSize(2)
+        .allSatisfy(
+            test -> assertThat(test.failure().orElseThrow()).contains("timed out after 200"));
   }
 
   @Test
@@ -120,8 +147,7 @@ class SimulationTestTest {
 
   @Test
   void theMethodSeesTheReportOfAllSeeds() {
-    assertThat(Invocations.of(Fixture.Correct.class))
-        .containsExactly(new Invocation("20 seeds from 1", Optional.empty()));
+    assertThat(Invocations.of(Fixture.Correct.class)).containsExactly(ALL_SEEDS);
     assertThat(folder).isEmptyDirectory();
   }
 
@@ -130,17 +156,17 @@ class SimulationTestTest {
     List<Invocation> invocations = Invocations.of(Fixture.ExpectingViolations.class);
     assertThat(invocations)
         .extracting(Invocation::name)
-        .containsExactly("seed 1", "seed 2", "seed 3", "3 seeds from 1, 3 failed");
-    assertThat(invocations.getFirst().failure().orElseThrow())
+        .containsExactly("all seeds", "seed 1", "seed 2", "seed 3");
+    assertThat(invocations.getLast().failure().orElseThrow())
         .startsWith("PASS, not as expected")
         .contains("expected violation: exception");
-    assertThat(invocations.getLast().failure()).isEmpty();
+    assertThat(invocations.getFirst().failure()).isEmpty();
   }
 
   @Test
   void theMethodMayFail() {
     Invocation only = Invocations.of(Fixture.Disappointed.class).getFirst();
-    assertThat(only.name()).isEqualTo("3 seeds from 1");
+    assertThat(only.name()).isEqualTo("all seeds");
     assertThat(only.failure().orElseThrow()).contains("greater than");
   }
 
@@ -159,14 +185,14 @@ class SimulationTestTest {
   @Test
   void aPropertyFixesTheSeed() {
     System.setProperty("faultline.seed", "7");
-    assertThat(Invocations.of(Fixture.Disappointed.class).getFirst().name()).isEqualTo("seed 7");
+    assertThat(Invocations.reportEntries(Fixture.Disappointed.class)).containsExactly("seed 7");
   }
 
   @Test
   void aPropertyReplacesTheNumberOfSeeds() {
     System.setProperty("faultline.seeds", "2");
-    assertThat(Invocations.of(Fixture.Disappointed.class).getFirst().name())
-        .isEqualTo("2 seeds from 1");
+    assertThat(Invocations.reportEntries(Fixture.Disappointed.class))
+        .containsExactly("2 seeds from 1");
   }
 
   @Test
@@ -182,7 +208,7 @@ class SimulationTestTest {
     assertThat(invocations).hasSize(2);
     assertThat(invocations.getFirst().failure().orElseThrow())
         .contains("(raft/one-vote-per-term)")
-        .contains(folder.resolve("forgotten-vote").toString());
+        .contains(folder.resolve("Factory.flawed/forgotten-vote").toString());
     assertThat(invocations.getLast().name()).isEqualTo("seed 100, 1 failed");
   }
 

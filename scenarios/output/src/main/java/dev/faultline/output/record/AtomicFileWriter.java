@@ -19,7 +19,10 @@ public final class AtomicFileWriter {
   /** Writes a file; if that fails, the old file is kept. */
   public static void write(Path file, String text) throws IOException {
     // Unlike Files.writeString, this replaces half of a surrogate pair instead of failing.
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    write(file, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static void write(Path file, byte[] bytes) throws IOException {
     if (Files.isSymbolicLink(file) || isSpecial(file)) {
       Files.write(file, bytes);
       return;

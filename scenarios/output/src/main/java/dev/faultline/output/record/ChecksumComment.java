@@ -2,6 +2,7 @@ package dev.faultline.output.record;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,10 +36,16 @@ public enum ChecksumComment {
     return description;
   }
 
+  /** The {@code java} command reads an argument file in the encoding of the system's file names. */
+  Charset charset() {
+    return this == JAVA_ARGUMENTS
+        ? Charset.forName(System.getProperty("sun.jnu.encoding"), StandardCharsets.UTF_8)
+        : StandardCharsets.UTF_8;
+  }
+
   String appendedTo(String text) throws IOException {
     String lines = text.endsWith("\n") ? text : text + "\n";
-    String checksum =
-        FolderChecksums.checksum(new ByteArrayInputStream(lines.getBytes(StandardCharsets.UTF_8)));
+    String checksum = FolderChecksums.checksum(new ByteArrayInputStream(lines.getBytes(charset())));
     return lines + opening + LABEL + checksum + closing + "\n";
   }
 
@@ -55,11 +62,9 @@ public enum ChecksumComment {
         && FolderChecksums.of(FilePaths.parent(file)).isUnedited(file);
   }
 
-  private static String read(Path file) throws IOException {
+  private String read(Path file) throws IOException {
     try {
-      return Files.size(file) > MAX_BYTES
-          ? ""
-          : new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return Files.size(file) > MAX_BYTES ? "" : new String(Files.readAllBytes(file), charset());
     } catch (NoSuchFileException removedByAnotherCommand) {
       return "";
     }

@@ -141,7 +141,7 @@ public final class OutputFiles {
     if (!isReplaceable(file, kind)) {
       keep(file, file);
     }
-    AtomicFileWriter.write(file, kind.appendedTo(text));
+    AtomicFileWriter.write(file, kind.appendedTo(text).getBytes(kind.charset()));
   }
 
   /**
