@@ -24,11 +24,14 @@ for %%O in (FAULTLINE_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
 
 rem The JVM makes the class archive at the first exit, and again when the jars change.
 set "FAULTLINE_ARCHIVE="
+if defined FAULTLINE_NO_CACHE goto start
 if not defined LOCALAPPDATA goto start
 if not exist "%LOCALAPPDATA%\faultline" mkdir "%LOCALAPPDATA%\faultline" 2>nul
 set FAULTLINE_ARCHIVE=-XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=%LOCALAPPDATA%\faultline\classes-%FAULTLINE_VERSION%.jsa"
 
 :start
+rem A JVM that does not start ends with 1, the code of a violation.
+if defined FAULTLINE_JAVA_OPTS "%FAULTLINE_JAVA%" %FAULTLINE_JAVA_OPTS% -version >nul 2>&1 || goto refused
 "%FAULTLINE_JAVA%" %FAULTLINE_COLLECTOR% %FAULTLINE_COMPILER% -XX:-UsePerfData -Xlog:disable %FAULTLINE_ARCHIVE% ^
   --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true -Dslf4j.internal.verbosity=ERROR %FAULTLINE_JAVA_OPTS% ^
   "-Dfaultline.library=%FAULTLINE_HOME%\library" "-Dfaultline.command=faultline" ^
@@ -37,6 +40,10 @@ exit /b %ERRORLEVEL%
 
 :none
 echo faultline: needs a JDK 21 or newer; found none. Install one, or set JAVA_HOME to it. 1>&2
+exit /b 70
+
+:refused
+echo faultline: the JVM does not start with FAULTLINE_JAVA_OPTS. 1>&2
 exit /b 70
 
 :old

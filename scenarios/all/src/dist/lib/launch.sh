@@ -348,8 +348,8 @@ faultline_set_options() {
       # Runs without a history retain little. A young generation that grows to gigabytes would cost them a
       # fifth of their time, in pages that are touched for the first time. With less inlining the C2
       # compiler is done sooner, and leaves the cores to the runs.
-      if [ "$1" = sweep ] && faultline_cores=$(getconf _NPROCESSORS_ONLN 2>/dev/null); then
-        faultline_options="$faultline_options -XX:MaxNewSize=$((48 * faultline_cores))m"
+      if [ "$1" = sweep ]; then
+        faultline_options="$faultline_options -XX:GCTimeRatio=9"
         faultline_options="$faultline_options -XX:+IgnoreUnrecognizedVMOptions -XX:InlineSmallCode=1000 -XX:FreqInlineSize=120"
       else
         faultline_tune_campaign "$@"
@@ -423,6 +423,17 @@ faultline_wants_cache() {
   esac
 }
 
+# Ends with 70 if the user's options keep the JVM from starting; the JVM itself would end with 1, the code of a
+# violation. $@: our options. An agent or a debugger's port may work only once, so these are not tried.
+faultline_try_user_options() {
+  case "${FAULTLINE_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${_JAVA_OPTIONS:-}" in
+    '' | *-agentlib:* | *-agentpath:* | *-javaagent:* | *-Xrun*) return 0 ;;
+  esac
+  faultline_value=$("$java_home/bin/java" "$@" -version 2>&1) ||
+    faultline_fail "the JVM does not start with these options:
+$faultline_value"
+}
+
 # Replaces this shell with the program. $1: folder that holds lib/; $2: folder of the scenario library;
 # $3: "now" to make the class cache before starting, "later" to make it in the background; $4: the command
 # as the user typed it; then the user's arguments.
@@ -470,6 +481,8 @@ faultline_start() {
     faultline_interactive=true
   fi
   # FAULTLINE_JAVA_OPTS is split into words on purpose.
+  faultline_try_user_options $faultline_options ${faultline_cache_option:+"$faultline_cache_option" "-Xbootclasspath/a:$faultline_boot_jar"} \
+    ${FAULTLINE_JAVA_OPTS:-} -cp "$faultline_dist/lib/faultline-cli.jar"
   exec "$java_home/bin/java" $faultline_options \
     ${faultline_cache_option:+"$faultline_cache_option" "-Xbootclasspath/a:$faultline_boot_jar"} \
     ${FAULTLINE_JAVA_OPTS:-} "-Dfaultline.library=$faultline_library" "-Dfaultline.command=$faultline_command" \

@@ -46,6 +46,22 @@ class LauncherTest {
     assertThat(done.exit()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "FAULTLINE_JAVA_OPTS, -Xmx1k",
+    "FAULTLINE_JAVA_OPTS, --no-such-option",
+    "JAVA_TOOL_OPTIONS, -Xmx4gb"
+  })
+  void aJvmThatDoesNotStartIsNoViolation(String variable, String option) throws Exception {
+    Done done =
+        Installation.in(folder.resolve("here"))
+            .with(variable, option)
+            .faultline("run", "raft/calm", "--no-files");
+
+    assertThat(done.output()).startsWith("faultline: the JVM does not start");
+    assertThat(done.exit()).isEqualTo(70);
+  }
+
   @Test
   @DisplayName("names beyond ASCII are read in a plain locale: files, and the program's own folder")
   void plainLocale() throws Exception {
@@ -118,6 +134,15 @@ class LauncherTest {
             cached("picocli.CommandLine"), cached("dev.faultline.campaign.shrink.ShrinkPipeline"));
     assertThat(logged.faultline("run", "raft/calm", "--no-files").output())
         .contains(cached("dev.faultline.cli.command.run.RunCommand"));
+
+    // A young generation that is sized by the host's processors leaves a small heap no room for the
+    // cache.
+    Installation small = first.withCache().with("FAULTLINE_JAVA_OPTS", "-Xmx96m");
+    assertThat(
+            small
+                .faultline("sweep", "raft/calm", "--set=duration=1s", "--seeds=1", "--no-files")
+                .exit())
+        .isZero();
 
     // Machine code in the cache would crash the JVM on another processor.
     Installation code = first.withCache().with("FAULTLINE_JAVA_OPTS", "-Xlog:aot+codecache+init");

@@ -27,35 +27,43 @@ public final class LockstepLibrary {
             "a real server needs a C compiler, and the PATH has no cc; install gcc, or use Faultline's archive");
   }
 
-  /** Writes the library to a file. */
+  /**
+   * Makes a file a symbolic link to the library. The library itself is in the cache, because the
+   * file may be on a mount with {@code noexec}; the path of the cache may have spaces, which {@code
+   * LD_PRELOAD} cannot express.
+   */
   public static void install(Path file, Path cache, Runnable heartbeat) throws IOException {
     try (InputStream prebuilt = LockstepLibrary.class.getResourceAsStream(PREBUILT)) {
-      if (prebuilt != null) {
-        Files.copy(prebuilt, file);
-        return;
+      Path cached =
+          cache.resolve("lockstep-" + Long.toHexString(Hash.of(source() + PREBUILT)) + ".so");
+      if (!Files.exists(cached)) {
+        Path partial = Files.createTempFile(cache, "lockstep", ".partial");
+        if (prebuilt == null) {
+          compile(partial, file.resolveSibling(SOURCE), heartbeat);
+        } else {
+          Files.copy(prebuilt, partial, StandardCopyOption.REPLACE_EXISTING);
+        }
+        Files.move(partial, cached, StandardCopyOption.ATOMIC_MOVE);
       }
+      Files.createSymbolicLink(file, cached);
     }
-    String source = source();
-    Path cached = cache.resolve("lockstep-" + Long.toHexString(Hash.of(source + PREBUILT)) + ".so");
-    if (!Files.exists(cached)) {
-      Path text = Files.writeString(file.resolveSibling(SOURCE), source);
-      Path partial = Files.createTempFile(cache, "lockstep", ".partial");
-      Programs.run(
-          new ProcessBuilder(
-              "cc",
-              "-O2",
-              "-shared",
-              "-fPIC",
-              "-o",
-              partial.toString(),
-              text.toString(),
-              "-ldl",
-              "-pthread"),
-          file.resolveSibling("cc.log"),
-          heartbeat);
-      Files.move(partial, cached, StandardCopyOption.ATOMIC_MOVE);
-    }
-    Files.copy(cached, file);
+  }
+
+  private static void compile(Path library, Path text, Runnable heartbeat) throws IOException {
+    Files.writeString(text, source());
+    Programs.run(
+        new ProcessBuilder(
+            "cc",
+            "-O2",
+            "-shared",
+            "-fPIC",
+            "-o",
+            library.toString(),
+            text.toString(),
+            "-ldl",
+            "-pthread"),
+        text.resolveSibling("cc.log"),
+        heartbeat);
   }
 
   private static String source() throws IOException {

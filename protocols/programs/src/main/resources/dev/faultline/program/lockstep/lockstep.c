@@ -147,18 +147,25 @@ static pid_t real_self(void) {
   return ((pid_t(*)(void))dlsym(RTLD_NEXT, "getpid"))();
 }
 
+/* With the headers of glibc 2.38 or newer, atoi and strtoull would need that version at run time too. */
+static uint64_t parse_decimal(const char *digits) {
+  uint64_t number = 0;
+  while (*digits >= '0' && *digits <= '9') number = 10 * number + (uint64_t)(*digits++ - '0');
+  return number;
+}
+
 __attribute__((constructor)) static void start(void) {
   const char *user = getenv("LOCKSTEP_USER"), *path = getenv("LOCKSTEP_SOCKET");
   /* A program that the server starts runs in real time. */
   unsetenv("LD_PRELOAD");
-  int id = user ? atoi(user) : 0;
+  int id = user ? (int)parse_decimal(user) : 0;
   if (user && (fchown(0, id, id) || setgroups(0, NULL) || setgid(id) || setuid(id)))
     fail("cannot give up the privileges of root");
   if (!path) return;
   if (getenv("LOCKSTEP_NEEDS_OPENSSL") && !dlsym(RTLD_NEXT, "RAND_bytes"))
     errno = ENOTSUP, fail("a server without OpenSSL would not repeat");
   strncpy(driver.sun_path, path, sizeof driver.sun_path - 1);
-  random_state = strtoull(getenv("LOCKSTEP_SEED"), NULL, 10);
+  random_state = parse_decimal(getenv("LOCKSTEP_SEED"));
   pids = mmap(NULL, sizeof *pids, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   self = pids->last = FIRST_PID;
   pids->real[self] = real_self();
