@@ -5,16 +5,18 @@ import dev.faultline.check.NamedInvariant;
 import dev.faultline.check.Sighting;
 import dev.faultline.check.Verdicts;
 import dev.faultline.check.ViolationMessage;
-import dev.faultline.protocols.transactions.commitment.CommitmentFact;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.trace.Fact;
+import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,6 +35,9 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   private final SortedMap<Vote, Sighting> open = new TreeMap<>();
 
+  /** The loss of a disk that erased the prepare record of an open vote; never iterated. */
+  private final Map<Vote, Sighting> wipes = new HashMap<>();
+
   private record Vote(NodeId node, Txid id) implements Comparable<Vote> {
     private static final Comparator<Vote> ORDER =
         Comparator.comparing(Vote::id).thenComparing(Vote::node);
@@ -48,7 +53,7 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
         protocol + "/nobody-in-doubt",
         "An in-doubt participant keeps its locks. If the decision never arrives, no other"
             + " transaction can use that data.",
-        List.of(VotedYes.class, InDoubt.class, Finished.class));
+        List.of(VotedYes.class, InDoubt.class, Finished.class, Wiped.class));
   }
 
   @Override
@@ -58,7 +63,7 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   @Override
   public void on(Fact fact, NodeId node, Verdicts verdicts) {
-    switch ((CommitmentFact) fact) {
+    switch (fact) {
       case VotedYes(Txid id) -> {
         Vote vote = new Vote(node, id);
         votes.add(vote);
@@ -67,6 +72,10 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
       case InDoubt(Txid id) when votes.contains(new Vote(node, id)) ->
           open.put(new Vote(node, id), verdicts.sighting());
       case Finished finished -> open.remove(new Vote(node, finished.id()));
+      case Wiped() ->
+          open.keySet().stream()
+              .filter(vote -> vote.node().equals(node))
+              .forEach(vote -> wipes.putIfAbsent(vote, verdicts.sighting()));
       default -> {}
     }
   }
@@ -78,12 +87,21 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   @Override
   public void atRest(Verdicts verdicts) {
-    if (!open.isEmpty()) {
-      Vote first = open.firstKey();
+    if (open.isEmpty()) {
+      return;
+    }
+    Vote first = open.firstKey();
+    Sighting wipe = wipes.get(first);
+    if (wipe == null) {
       verdicts.violated(
           List.of(open.get(first)),
           ViolationMessage.of(
-              "%s prepared %s, never learned its outcome, and still holds its locks",
+              "%s prepared %s, but never committed or aborted it", first.node(), first.id()));
+    } else {
+      verdicts.violated(
+          List.of(open.get(first), wipe),
+          ViolationMessage.of(
+              "%s prepared %s and then lost its disk, so it never committed or aborted that transaction",
               first.node(), first.id()));
     }
   }

@@ -5,6 +5,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.testkit.InvariantHarness;
+import dev.faultline.trace.Wiped;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,18 @@ class InDoubtResolutionInvariantTest {
     InDoubt back = new InDoubt(ID);
     court.sees("n2", new VotedYes(ID), new Finished(ID, false, 0), back);
     invariant.atRest(court);
-    court.finds("n2 prepared T1.1, never learned its outcome, and still holds its locks", back);
+    court.finds("n2 prepared T1.1, but never committed or aborted it", back);
+  }
+
+  @Test
+  void aParticipantThatLostItsDiskIsSaidToHaveLostIt() {
+    VotedYes vote = new VotedYes(ID);
+    court.sees("n2", vote, new Wiped());
+    invariant.atRest(court);
+    court.finds(
+        "n2 prepared T1.1 and then lost its disk, so it never committed or aborted that transaction",
+        vote,
+        new Wiped());
   }
 
   @Test
