@@ -180,7 +180,8 @@ record RaftDeployment(RaftConfig config, List<NodeId> servers, RaftRules rules)
   @Override
   public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
     return List.of(
-        new WipedServerCollector(servers, List.of(Appended.class, SnapshotInstalled.class)));
+        new WipedServerCollector(servers, List.of(Appended.class, SnapshotInstalled.class)),
+        new SplitVoteCollector(config.electionTimeout()));
   }
 
   @Override
