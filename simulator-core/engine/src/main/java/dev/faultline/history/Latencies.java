@@ -7,8 +7,8 @@ import org.HdrHistogram.HistogramIterationValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A latency histogram in virtual nanoseconds, whose size does not grow with the number of
- * operations. The mean and the maximum are exact; quantiles are rounded up.
+ * A latency histogram in virtual nanoseconds, of bounded size. The mean and the maximum are exact;
+ * quantiles are rounded up, except by {@link #exactPercentile}.
  */
 public final class Latencies {
   /**
@@ -17,11 +17,18 @@ public final class Latencies {
    */
   private static final int MAX_LISTED = 2048;
 
+  /** Up to this many latencies, in 8 MB, stay listed for {@link #exactPercentile}. */
+  private static final int MAX_EXACT = 1 << 20;
+
   private static final long[] NONE = {};
 
   private final int significantDigits;
+  private final boolean keepsValues;
 
-  /** The first {@link #count} elements are the latencies, until {@link #histogram} exists. */
+  /**
+   * If it has at least {@link #count} elements, the first ones are all the latencies. Otherwise it
+   * is empty, and {@link #histogram} exists.
+   */
   private long[] listed = NONE;
 
   private @Nullable Histogram histogram;
@@ -29,29 +36,34 @@ public final class Latencies {
   private double sum;
   private long max;
 
-  private Latencies(int significantDigits) {
+  private Latencies(int significantDigits, boolean keepsValues) {
     this.significantDigits = significantDigits;
+    this.keepsValues = keepsValues;
   }
 
   /** Returns an empty histogram with quantiles accurate to 0.1 %. */
   public static Latencies fine() {
-    return new Latencies(3);
+    return new Latencies(3, false);
+  }
+
+  /** Like {@link #fine}, but {@link #exactPercentile} is exact for up to a million latencies. */
+  public static Latencies exact() {
+    return new Latencies(3, true);
   }
 
   /** Returns an empty histogram with quantiles accurate to 1 %, in an eighth of the memory. */
   public static Latencies coarse() {
-    return new Latencies(2);
+    return new Latencies(2, false);
   }
 
   public void add(long nanos) {
+    if (histogram == null && (count == MAX_LISTED || nanos < 0)) {
+      histogram = histogram();
+    }
     if (histogram != null) {
-      histogram.recordValue(nanos);
-    } else if (count == MAX_LISTED || nanos < 0) {
-      stopListing().recordValue(nanos); // which rejects a negative value
-    } else {
-      if (count == listed.length) {
-        listed = Arrays.copyOf(listed, Math.max(16, 2 * listed.length));
-      }
+      histogram.recordValue(nanos); // which rejects a negative value
+    }
+    if (makeRoom(1)) {
       listed[(int) count] = nanos;
     }
     count++;
@@ -59,8 +71,31 @@ public final class Latencies {
     max = Math.max(max, nanos);
   }
 
+  /** Returns whether so many more latencies can be listed, and drops the list if not. */
+  private boolean makeRoom(long more) {
+    long limit = keepsValues ? MAX_EXACT : histogram == null ? MAX_LISTED : 0;
+    if (!isListed() || count + more > limit) {
+      listed = NONE;
+      return false;
+    }
+    if (count + more > listed.length) {
+      listed = Arrays.copyOf(listed, (int) Math.clamp(2 * count + 16, count + more, limit));
+    }
+    return true;
+  }
+
+  private boolean isListed() {
+    return listed.length >= count;
+  }
+
   public void addAll(Latencies others) {
-    stopListing().add(others.histogram());
+    histogram = histogram();
+    histogram.add(others.histogram());
+    if (!others.isListed()) {
+      listed = NONE;
+    } else if (makeRoom(others.count)) {
+      System.arraycopy(others.listed, 0, listed, (int) count, (int) others.count);
+    }
     count += others.count;
     sum += others.sum;
     max = Math.max(max, others.max);
@@ -95,17 +130,30 @@ public final class Latencies {
    * @param percent from 0 to 100
    */
   public long percentile(double percent) {
-    boolean isListed = histogram == null && count > 0 && percent > 0;
+    boolean isShort = histogram == null && count > 0 && percent > 0;
     return Math.min(
-        max, isListed ? percentileOfListed(percent) : histogram().getValueAtPercentile(percent));
+        max,
+        isShort
+            ? endOfBucket(exactPercentile(percent))
+            : histogram().getValueAtPercentile(percent));
   }
 
-  /** Returns what a histogram of the values would, without building and scanning its buckets. */
-  private long percentileOfListed(double percent) {
+  /**
+   * Returns the latency at a percentile by its rank, or {@link #percentile} if there are too many
+   * latencies. It sorts them all.
+   */
+  public long exactPercentile(double percent) {
+    if (count == 0 || !isListed()) {
+      return percentile(percent);
+    }
     long[] sorted = Arrays.copyOf(listed, (int) count);
     Arrays.sort(sorted);
     double rank = Math.ceil(Math.min(Math.nextDown(percent), 100) * (double) count / 100);
-    long value = sorted[Math.max(1, (int) rank) - 1];
+    return sorted[Math.max(1, (int) rank) - 1];
+  }
+
+  /** Returns what a histogram would for a value, without building and scanning its buckets. */
+  private long endOfBucket(long value) {
     // A bucket has the values with the same leading bits: 11 for three digits, and 8 for two.
     int leadingBits = significantDigits == 3 ? 11 : 8;
     int otherBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(value) - leadingBits);
@@ -134,13 +182,6 @@ public final class Latencies {
       built.recordValue(listed[i]);
     }
     return built;
-  }
-
-  /** Moves the listed latencies to the histogram, and returns it. */
-  private Histogram stopListing() {
-    histogram = histogram();
-    listed = NONE;
-    return histogram;
   }
 
   @Override

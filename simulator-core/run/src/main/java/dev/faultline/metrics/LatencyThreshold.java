@@ -37,14 +37,6 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
       return name().toLowerCase(Locale.ROOT);
     }
 
-    private long of(Latencies latency) {
-      return switch (this) {
-        case P50, P90, P95, P99 -> latency.percentile(percent());
-        case MAX -> latency.max();
-        case MEAN -> latency.mean();
-      };
-    }
-
     private int percent() {
       return switch (this) {
         case P50 -> 50;
@@ -135,7 +127,7 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
   }
 
   private static Latencies withUnanswered(OperationStats stats) {
-    Latencies all = Latencies.fine();
+    Latencies all = Latencies.exact();
     all.addAll(stats.latencies());
     all.addAll(stats.unanswered());
     return all;
@@ -168,7 +160,12 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
     if (all.count() == 0) {
       return Optional.empty();
     }
-    long nanos = quantile.of(all);
+    long nanos =
+        switch (quantile) {
+          case P50, P90, P95, P99 -> percentile(all, quantile.percent());
+          case MAX -> all.max();
+          case MEAN -> all.mean();
+        };
     long unanswered = stats.unanswered().count();
     String words = quantile.key() + " of " + all.count() + " operations is ";
     boolean isLowerBound = unanswered > 0 && upperBound(stats) > (double) nanos;
@@ -220,6 +217,14 @@ public record LatencyThreshold(Quantile quantile, Threshold threshold)
     }
     return quantile == Quantile.MEAN
         ? 0
-        : (double) stats.latencies().percentile(100.0 * (double) rank / (double) answered);
+        : (double) percentile(stats.latencies(), 100.0 * (double) rank / (double) answered);
+  }
+
+  /** The histogram rounds up by at most 0.1 %, which matters only at the limit. */
+  private long percentile(Latencies latencies, double percent) {
+    long rounded = latencies.percentile(percent);
+    boolean isAtLimit =
+        threshold.limit() <= (double) rounded && threshold.limit() >= 0.999 * (double) rounded;
+    return isAtLimit ? latencies.exactPercentile(percent) : rounded;
   }
 }

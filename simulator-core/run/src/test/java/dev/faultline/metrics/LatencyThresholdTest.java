@@ -23,6 +23,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LatencyThresholdTest {
   /** An unanswered operation would have taken anything from its wait to forever. */
@@ -137,5 +139,24 @@ class LatencyThresholdTest {
     assertThat(missingEvidence(latency(Quantile.P95, "< 1s"), ending))
         .endsWith("set workload.rate");
     assertThat(missingEvidence(latency(Quantile.P90, "< 1s"), ending)).isEmpty();
+  }
+
+  /**
+   * The histogram reports 10 ms as 10.002 ms. The longer run has too many latencies to list them by
+   * default.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {1000, 30_000})
+  void aPercentileIsExactAtItsLimit(long duration) {
+    Ending ending =
+        run(taking(0, duration, 10), taking(0, duration, 20).every(100))
+            .lasting(duration)
+            .withRecovery()
+            .ending();
+
+    assertThat(verdict(latency(Quantile.P50, "<= 10ms"), ending)).isEqualTo(PASS);
+    assertThat(verdict(latency(Quantile.P50, "< 10.001ms"), ending)).isEqualTo(PASS);
+    assertThat(verdict(latency(Quantile.P50, "< 10ms"), ending)).isEqualTo(VIOLATION);
+    assertThat(verdict(latency(Quantile.P50, "> 10ms"), ending)).isEqualTo(VIOLATION);
   }
 }
