@@ -36,6 +36,6 @@ public final class ThroughputFormatter {
     return result.impacts().stream()
         .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
         .max(Comparator.comparingDouble(ThroughputFall::shortfall))
-        .map(ThroughputFall::withFault);
+        .map(fall -> fall.withFault(result.ending()));
   }
 }

@@ -233,14 +233,6 @@ final class EarlierFaults {
     return withRerun.contains(fault) ? rerun(Math.min(fault, lastWithOwnRun)) : Optional.empty();
   }
 
-  /** Returns the runs that differ only in one fault. The caller limits their number. */
-  Optional<IsolatedFault> isolate(int fault) {
-    Optional<ServiceLevels> with =
-        fault == faults.size() - 1 ? Optional.of(levels) : rerun(fault + 1);
-    Optional<ServiceLevels> without = fault == 0 ? Optional.of(levels.baseline()) : rerun(fault);
-    return with.flatMap(run -> without.map(other -> new IsolatedFault(run, other)));
-  }
-
   private Optional<ServiceLevels> rerun(int firstOmitted) {
     return runs.computeIfAbsent(firstOmitted, first -> levels.withFaultsBefore(faults.get(first)));
   }

@@ -9,12 +9,14 @@ import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,7 +48,6 @@ public final class FaultImpactAnalysis {
   /** Also has the faults that never acted, which are charged nothing. */
   private final List<FaultImpact> perFault;
 
-  private final SlowdownIsolation isolation;
   private final UnattributedLosses unattributed;
   private final Map<FaultSpan, Integer> indexes = new HashMap<>();
   private final Map<Integer, Boolean> shared = new HashMap<>();
@@ -90,7 +91,7 @@ public final class FaultImpactAnalysis {
         injected.stream()
             .map(fault -> indexOf(fault).map(impacts::get).orElseGet(() -> measureIdle(fault)))
             .toList();
-    isolation = new SlowdownIsolation(impacts, levels, earlier);
+
     unattributed = new UnattributedLosses(levels, impacts, dips.unowned(), measured);
   }
 
@@ -103,6 +104,30 @@ public final class FaultImpactAnalysis {
   public static AddedOutage outage(FaultImpact impact, Ending ending) {
     FaultImpactAnalysis all = of(ending).orElseThrow();
     return all.indexOf(impact.fault()).map(all.addedOutages::get).orElse(AddedOutage.NONE);
+  }
+
+  /** Returns the dips from which {@link FaultImpact#recover} is the longest time to recover. */
+  public static List<TimedDip> dips(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    return all.timedDips(impact, all.recoveries::nextFault).stream()
+        .filter(dip -> dip.from() < dip.to())
+        .toList();
+  }
+
+  /** Returns the dip that decides {@link #untilServiceIsBack}, if the fault has any. */
+  static Optional<TimedDip> slowestDip(FaultImpact impact, Ending ending) {
+    FaultImpactAnalysis all = of(ending).orElseThrow();
+    boolean isCutShort = impact.recover().kind() == TimeSinceFault.Kind.CUT_SHORT;
+    return all
+        .timedDips(impact, fault -> isCutShort ? all.measured : all.recoveries.nextFault(fault))
+        .stream()
+        .max(Comparator.comparingLong(TimedDip::timeToRecover));
+  }
+
+  private List<TimedDip> timedDips(FaultImpact impact, IntToLongFunction observedUntil) {
+    return indexOf(impact.fault())
+        .map(fault -> recoveries.timed(fault, observedUntil.applyAsLong(fault)))
+        .orElse(List.of());
   }
 
   /** Returns the slow successes that a fault caused. */
@@ -120,18 +145,6 @@ public final class FaultImpactAnalysis {
     return all.indexOf(impact.fault())
         .filter(fault -> all.shared.computeIfAbsent(fault, all::isShared))
         .isPresent();
-  }
-
-  /** Returns whether {@link #isolate} would simulate runs for a fault. */
-  static boolean canIsolate(FaultImpact impact, Ending ending) {
-    FaultImpactAnalysis all = of(ending).orElseThrow();
-    return all.indexOf(impact.fault()).filter(all.isolation::covers).isPresent();
-  }
-
-  /** Returns the runs that tell a fault's slowdown from those of faults close to it, if any. */
-  static Optional<IsolatedFault> isolate(FaultImpact impact, Ending ending) {
-    FaultImpactAnalysis all = of(ending).orElseThrow();
-    return all.indexOf(impact.fault()).flatMap(all.isolation::of);
   }
 
   /** Returns whether a fault begins before service can have shown that it survived another. */

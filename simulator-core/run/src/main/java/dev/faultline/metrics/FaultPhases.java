@@ -7,11 +7,10 @@ import dev.faultline.history.OperationSummary.Span;
 import dev.faultline.servicelevel.FaultTimeline;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
-import java.util.Comparator;
+import dev.faultline.values.NumberFormats;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -104,28 +103,30 @@ public final class FaultPhases {
 
   /** Returns how latency rose while the fault was active, if it doubled. */
   public Optional<LatencyRise> riseDuring() {
-    Predicate<LatencyRise> isOwn = rise -> causes(rise, Optional.empty());
-    Optional<LatencyRise> overBefore =
-        rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).filter(isOwn).findFirst();
-    if (overBefore.isPresent() || !FaultImpactAnalysis.canIsolate(impact, ending)) {
-      return overBefore;
-    }
-    // Another fault has raised the latency before. The tail mixes both, so the median goes first.
-    return rise(span(Phase.DURING), new Span(0, 0), NOTABLE_RISE)
-        .filter(isOwn)
-        .min(Comparator.comparingInt(LatencyRise::percent));
+    return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
   }
 
-  /** Returns false if reruns show that a rise during the fault is due to another one. */
-  public boolean causes(LatencyRise rise, Optional<String> region) {
-    ToDoubleFunction<ServiceLevels> percentile =
-        run ->
-            figures(run, region, span(Phase.DURING))
-                .flatMap(figures -> figures.percentile(rise.percent()))
-                .orElse(0L);
-    return FaultImpactAnalysis.isolate(impact, ending)
-        .map(runs -> runs.causes(percentile, (double) rise.normal(), (double) rise.nanos()))
-        .orElse(true);
+  /** Names the fault, and those that were active with it: any of them may have slowed service. */
+  public String describeFaults() {
+    FaultSpan fault = impact.fault();
+    List<FaultSpan> others =
+        FaultImpact.of(ending).stream()
+            .map(FaultImpact::fault)
+            .filter(other -> other.hasActed() && !other.equals(fault))
+            .filter(other -> other.from() < fault.spent() && fault.from() < other.spent())
+            .toList();
+    return "the fault at "
+        + NumberFormats.since(fault.from())
+        + switch (others.size()) {
+          case 0 -> "";
+          case 1 ->
+              " (while the "
+                  + others.getFirst().kind()
+                  + " fault at "
+                  + NumberFormats.since(others.getFirst().from())
+                  + " was active too)";
+          default -> " (while " + others.size() + " other faults were active too)";
+        };
   }
 
   /** Returns whether latency was doubled while the fault was active, even if it was so before. */

@@ -179,7 +179,8 @@ final class FaultTimeCaveatFinder {
       time = Optional.of(new TimeSinceFault(TimeSinceFault.Kind.UNNOTICED, impact.until() - start));
     }
     return time.filter(late -> late.nanos() > limit)
-        .map(late -> new Wait(() -> node + ", hit by " + impact.describe(), late));
+        .map(
+            late -> new Wait(() -> node + ", hit by " + impact.describe(), late, Optional.empty()));
   }
 
   private static List<NodeId> affected(FaultImpact impact) {

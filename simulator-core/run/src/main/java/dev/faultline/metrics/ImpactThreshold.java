@@ -146,8 +146,7 @@ public sealed interface ImpactThreshold extends Gate, StatedLimit.OfThreshold {
                 ? FaultTimeCaveatFinder.unobserved(impact, (long) threshold.limit(), levels)
                 : Optional.empty();
         if (why.isEmpty()) {
-          waits.add(
-              Wait.of(impact, FaultImpactAnalysis.untilServiceIsBack(impact, ending), ending));
+          waits.add(Wait.forRecovery(impact, ending));
         } else if (unobserved.isEmpty()) {
           unobserved = Optional.of(impact.describe() + ": " + why.get());
         }

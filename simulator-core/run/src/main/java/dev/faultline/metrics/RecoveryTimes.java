@@ -6,12 +6,18 @@ import dev.faultline.fault.FaultKind;
 import dev.faultline.fault.FaultSpan;
 import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.FaultTimeline;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Times the recovery from each fault, given by its index, by the dips that belong to it. */
 final class RecoveryTimes {
+  /**
+   * A first dip that begins this long after its fault is not the immediate effect of that fault.
+   */
+  private static final long LATE_DIP = 5_000_000_000L;
+
   private final List<FaultSpan> faults;
   private final FaultTimeline timeline;
   private final DipAttribution dips;
@@ -63,19 +69,46 @@ final class RecoveryTimes {
     if (own.isEmpty()) {
       return TimeSinceFault.NO_DIP;
     }
-    long longest = Long.MIN_VALUE;
-    long cause = 0;
-    for (int i = 0; i < own.size(); i++) {
-      if (i == 0 || !continues(own.get(i - 1), own.get(i))) {
-        cause = cause(faults.get(fault), own, i);
-      }
-      longest = Math.max(longest, Math.min(own.get(i).to(), next) - cause);
-    }
+    long longest =
+        timed(fault, next).stream().mapToLong(TimedDip::timeToRecover).max().orElseThrow();
     if (own.getLast().to() < next) {
       return TimeSinceFault.took(longest);
     }
     return new TimeSinceFault(
         next == planned ? TimeSinceFault.Kind.NEVER : TimeSinceFault.Kind.CUT_SHORT, longest);
+  }
+
+  /**
+   * Returns the dips of a fault, each with the time from which it counts, as far as they last until
+   * the given time.
+   */
+  List<TimedDip> timed(int fault, long next) {
+    List<Dip> own = dips.dipsOf(fault);
+    List<TimedDip> timed = new ArrayList<>();
+    long cause = Long.MIN_VALUE;
+    for (int i = 0; i < own.size(); i++) {
+      Dip dip = own.get(i);
+      if (mayBeNoise(faults.get(fault), own, i)) {
+        cause = dip.from();
+      } else if (i == 0 || !continues(own.get(i - 1), dip)) {
+        cause = Math.max(cause, cause(faults.get(fault), own, i));
+      }
+      timed.add(new TimedDip(dip.from(), Math.min(dip.to(), next), cause));
+    }
+    return timed;
+  }
+
+  /**
+   * In a noisy run, any fault moves the system's own short outages to other times, where they look
+   * like its dips. So a dip that follows normal service is timed from its own start.
+   */
+  private boolean mayBeNoise(FaultSpan fault, List<Dip> own, int index) {
+    long start = own.get(index).from();
+    boolean followsNormalService =
+        index == 0
+            ? start - Math.max(fault.from(), dips.levels().startUpEnd()) >= LATE_DIP
+            : start - own.get(index - 1).to() >= BRIEF;
+    return followsNormalService && dips.levels().isNoisy();
   }
 
   /** The operations that were in flight can end between two dips before any new one succeeds. */

@@ -7,7 +7,6 @@ import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NumberFormats;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 
 /**
  * A throughput that a fault at least halved in a closed loop. Slower responses are no dip, but such
@@ -16,9 +15,8 @@ import java.util.function.ToDoubleFunction;
  *
  * @param from when the fault began, or else the measurement
  * @param to when it ended, or else the fault phase
- * @param during successes per second in that time, without later faults if it was isolated
- * @param normal the same in the baseline, or before a fault that is close to no other if that is
- *     less
+ * @param during successes per second in that time
+ * @param normal the same in the baseline, or before a fault that overlaps no other if that is less
  * @param shortfall how many fewer operations succeeded than without the fault
  * @param exceedsOutages whether it was also halved outside the outages
  */
@@ -45,33 +43,26 @@ public record ThroughputFall(
     }
     // A blocked loop may send nothing during a fault, so FaultPhases has no figures for it.
     PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
-    ToDoubleFunction<ServiceLevels> throughput =
-        run -> PhaseFigures.of(run, Optional.empty(), from, to).throughput();
     double expected =
-        FaultImpactAnalysis.canIsolate(impact, ending)
-            ? throughput.applyAsDouble(levels.baseline())
-            : throughputBefore(impact, ending);
+        impact.overlaps() ? baselineThroughput(levels, span) : throughputBefore(impact, ending);
     if (!isHalved(during.completed(), expected, to - from)) {
       return Optional.empty();
     }
-    double normal = Math.min(expected, throughput.applyAsDouble(levels.baseline()));
+    double normal = Math.min(expected, baselineThroughput(levels, span));
     if (!isHalved(during.completed(), normal, to - from)) {
       return Optional.empty();
     }
-    Optional<IsolatedFault> isolated = FaultImpactAnalysis.isolate(impact, ending);
-    if (isolated
-        .filter(runs -> !runs.causes(throughput, normal, during.throughput()))
-        .isPresent()) {
-      return Optional.empty();
-    }
-    double own =
-        isolated.map(runs -> throughput.applyAsDouble(runs.with())).orElse(during.throughput());
-    double without = isolated.map(runs -> throughput.applyAsDouble(runs.without())).orElse(normal);
-    double shortfall = (without - own) * (double) (to - from) / 1e9;
+    double shortfall = (normal - during.throughput()) * (double) (to - from) / 1e9;
     long inOutages = Math.max(impact.outageNanos(), outageNanos(levels, from, to));
     boolean exceedsOutages = isHalved(during.completed(), normal, to - from - inOutages);
     return Optional.of(
-        new ThroughputFall(impact, from, to, own, normal, shortfall, exceedsOutages));
+        new ThroughputFall(
+            impact, from, to, during.throughput(), normal, shortfall, exceedsOutages));
+  }
+
+  private static double baselineThroughput(ServiceLevels levels, OperationSummary.Span span) {
+    return PhaseFigures.of(levels.baseline(), Optional.empty(), span.from(), span.to())
+        .throughput();
   }
 
   private static double throughputBefore(FaultImpact impact, Ending ending) {
@@ -107,8 +98,8 @@ public record ThroughputFall(
   }
 
   /** Returns {@link #describe}, and which fault it is about. */
-  public String withFault() {
-    return describe() + " during the fault at " + NumberFormats.since(impact.fault().from());
+  public String withFault(Ending ending) {
+    return describe() + " during " + new FaultPhases(impact, ending).describeFaults();
   }
 
   public static String rate(double perSecond) {

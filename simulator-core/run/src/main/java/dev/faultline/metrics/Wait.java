@@ -7,6 +7,7 @@ import dev.faultline.servicelevel.ServiceLevels;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -14,10 +15,18 @@ import java.util.stream.Stream;
  * A wait for a detection or a recovery, which a gate limits.
  *
  * @param cause names what started it, such as {@code the crash fault at 5s}
+ * @param dip the one that ended a wait for the recovery from a fault
  */
-record Wait(Supplier<String> cause, TimeSinceFault time) {
+record Wait(Supplier<String> cause, TimeSinceFault time, Optional<TimedDip> dip) {
   static Wait of(FaultImpact impact, TimeSinceFault time, Ending ending) {
-    return new Wait(() -> FaultImpactAnalysis.name(impact, ending), time);
+    return new Wait(() -> FaultImpactAnalysis.name(impact, ending), time, Optional.empty());
+  }
+
+  static Wait forRecovery(FaultImpact impact, Ending ending) {
+    return new Wait(
+        () -> FaultImpactAnalysis.name(impact, ending),
+        FaultImpactAnalysis.untilServiceIsBack(impact, ending),
+        FaultImpactAnalysis.slowestDip(impact, ending));
   }
 
   /** Returns the waits for the end of the dips that belong to no fault, each from its own start. */
@@ -39,7 +48,8 @@ record Wait(Supplier<String> cause, TimeSinceFault time) {
         () -> "the dip at " + ThresholdResultBuilder.time(dip.from()) + ", " + origin,
         dip.to() < end
             ? TimeSinceFault.took(dip.to() - dip.from())
-            : new TimeSinceFault(TimeSinceFault.Kind.NEVER, end - dip.from()));
+            : new TimeSinceFault(TimeSinceFault.Kind.NEVER, end - dip.from()),
+        Optional.empty());
   }
 
   /**
@@ -68,7 +78,7 @@ record Wait(Supplier<String> cause, TimeSinceFault time) {
             gate.name(),
             !worst.misses(limit),
             waits.size(),
-            worst.describe(what),
+            worst.describe(what) + (worst.misses(limit) ? worst.describeDip() : ""),
             limit.toString(),
             ending);
   }
@@ -88,5 +98,15 @@ record Wait(Supplier<String> cause, TimeSinceFault time) {
             + ": "
             + (time.stayedOut() ? "no " + what + " within " : what + " after ")
             + ThresholdResultBuilder.time(time.nanos());
+  }
+
+  private String describeDip() {
+    return dip.map(last ->
+            " (from "
+                + ThresholdResultBuilder.time(last.timedFrom())
+                + " to the end of the dip in "
+                + ThresholdResultBuilder.span(last.from(), last.to())
+                + ")")
+        .orElse("");
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.servicelevel;
 import static dev.faultline.servicelevel.Significance.CONCLUSIVE;
 
 import dev.faultline.values.BinarySearch;
+import dev.faultline.values.Lazy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +49,7 @@ final class ElevatedRateFinder {
   private final FaultTimeline faults;
   private final Rule rule;
   private final BaselineRate baseline;
+  private final Lazy<SlowTail> slowTail;
 
   /** The rows that count, and the positions of the bad ones among them. */
   private final int[] judged;
@@ -69,6 +71,7 @@ final class ElevatedRateFinder {
     this.faults = levels.faults();
     this.rule = rule;
     this.baseline = baseline;
+    this.slowTail = new Lazy<>(() -> new SlowTail(levels.baseline().table(), objective));
     this.judged = judged;
     this.bad = bad;
     this.badWeight =
@@ -296,7 +299,8 @@ final class ElevatedRateFinder {
 
   /**
    * If operations time out on a part of the system, they stop failing one timeout before that part
-   * is back. The dip lasts until those that waited at least half as long have succeeded.
+   * is back. The dip lasts until those that waited at least half as long have succeeded, unless as
+   * many are that slow without the faults.
    */
   private long endOfWaits(int last) {
     long end = table.scheduled(last) + 1;
@@ -304,11 +308,18 @@ final class ElevatedRateFinder {
     if (table.isLost(last) && objective.isMissedBy(waited)) {
       long nextFault = faults.startAfter(end);
       long limit = Math.min(end + SECOND, nextFault);
-      for (int row = last + 1; row < table.size() && table.scheduled(row) < limit; row++) {
+      long lastWaitEnd = end;
+      int waits = 0;
+      int row = last + 1;
+      for (; row < table.size() && table.scheduled(row) < limit; row++) {
         long time = Math.min(table.ended(row), nextFault) - table.started(row);
         if (!table.isLost(row) && time >= waited / 2 && objective.isMissedBy(time)) {
-          end = Math.max(end, table.ended(row));
+          lastWaitEnd = Math.max(lastWaitEnd, table.ended(row));
+          waits++;
         }
+      }
+      if (waits > 0 && !slowTail.get().explains(waits, row - last - 1, waited / 2)) {
+        end = lastWaitEnd;
       }
     }
     return end;

@@ -205,6 +205,15 @@ public final class ServiceLevels implements Supplier<Disruptions> {
     return settings.isClosedLoop();
   }
 
+  /**
+   * Returns whether the system has dips of its own: its network loses messages, or its baseline has
+   * an outage after the start-up.
+   */
+  public boolean isNoisy() {
+    return hasLossyNetwork()
+        || !baseline().outages(baseline().startUpEnd(), Long.MAX_VALUE).isEmpty();
+  }
+
   boolean hasLossyNetwork() {
     return settings.hasLossyNetwork();
   }

@@ -24,6 +24,9 @@ final class LateOutcomePolicy {
   /** From when on a response ends a stall, and is no success. */
   private long stalledFrom = Long.MAX_VALUE;
 
+  /** Only the operations that were scheduled before this time belong to the stall. */
+  private long stallScheduledBefore = Long.MAX_VALUE;
+
   private boolean healsOnlyOldFaults;
   private long lastLossScheduled = Long.MIN_VALUE;
 
@@ -70,19 +73,37 @@ final class LateOutcomePolicy {
     healsOnlyOldFaults =
         healed >= end && faults.stream().allMatch(fault -> lastChange(fault) < end - limit);
 
-    long lastOfOldestQuarter =
-        Arrays.stream(scheduledTimes)
+    long age = ageOfOldestQuarter(scheduledTimes);
+    if (!isStall(scheduledTimes, limit, state)) {
+      return;
+    }
+    if (saturated || healed >= end) {
+      stalledFrom = 0;
+      return;
+    }
+    // With nothing to heal, operations that were just released succeed without a recovery phase.
+    long responseTime = Math.max(ages.overdue(), ages.backlog());
+    stalledFrom = longWaits.resumedAt(age, responseTime) + responseTime;
+    // Requests that still hang from a fault say nothing about those that were sent after it.
+    if (!isStall(
+        Arrays.stream(scheduledTimes).filter(time -> time >= healed).toArray(), limit, state)) {
+      stallScheduledBefore = healed;
+    }
+  }
+
+  private boolean isStall(long[] scheduledTimes, long limit, FaultPhaseEnd state) {
+    long age = ageOfOldestQuarter(scheduledTimes);
+    return age >= limit
+        && (state.saturated() || !longWaits.areSteady(age, scheduledTimes, state.queued()));
+  }
+
+  private long ageOfOldestQuarter(long[] scheduledTimes) {
+    return end
+        - Arrays.stream(scheduledTimes)
             .sorted()
             .skip(Math.max(0, scheduledTimes.length - 1) / STALLED_ONE_IN)
             .findFirst()
             .orElse(end);
-    long age = end - lastOfOldestQuarter;
-    if (age >= limit && (saturated || !longWaits.areSteady(age, scheduledTimes, state.queued()))) {
-      // With nothing to heal, operations that were just released succeed without a recovery phase.
-      long responseTime = Math.max(ages.overdue(), ages.backlog());
-      stalledFrom =
-          saturated || healed >= end ? 0 : longWaits.resumedAt(age, responseTime) + responseTime;
-    }
   }
 
   private long overdueAge(boolean saturated) {
@@ -99,6 +120,7 @@ final class LateOutcomePolicy {
   boolean isSuccessOfRecovery(Operation operation) {
     long age = end - operation.intended();
     return operation.completed() >= stalledFrom
+        && operation.intended() < stallScheduledBefore
         && operation.outcome() instanceof Outcome.Ok<?>
         && age > 0
         && age >= ages.grace();

@@ -12,10 +12,8 @@ import dev.faultline.check.Ending;
 import dev.faultline.metrics.FaultPhases.LatencyRise;
 import dev.faultline.metrics.FaultPhases.Phase;
 import dev.faultline.servicelevel.PhaseFigures;
-import dev.faultline.servicelevel.ServiceLevels;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,76 +119,20 @@ class FaultPhasesTest {
   }
 
   @Test
-  void rerunsShowWhichOfTwoOverlappingFaultsRaisedTheLatency() {
-    assertThat(
-            rises(
-                steady()
-                    .fault("clock", 2000, 6000)
-                    .fault("slow", 3000, 5000, taking(3000, 5000, 30))))
-        .containsExactly("", "p99 10 -> 30");
-    assertThat(
-            rises(
-                steady()
-                    .fault("slow", 2000, 6000, taking(2000, 6000, 30))
-                    .fault("clock", 3000, 5000)))
-        .containsExactly("p99 10 -> 30", "");
-    assertThat(
-            rises(
-                steady()
-                    .fault("slow", 2000, 6000, taking(2000, 6000, 30))
-                    .fault("slow", 3000, 5000, taking(3000, 5000, 45))))
-        .containsExactly("p99 10 -> 45", "p50 10 -> 45");
-  }
+  void aRiseDuringOverlappingFaultsNamesBoth() {
+    ScriptedRun run =
+        steady()
+            .fault("slow", 2000, 6000, taking(2000, 6000, 30))
+            .fault("clock", 3000, 5000)
+            .fault("clock", 7000, 8000);
 
-  @ParameterizedTest
-  @CsvSource({
-    "10, 10,  12,  12,  true",
-    "10, 10,  11,  11,  false",
-    "10, 10,  20,  90,  true",
-    "10, 10,  15,  22.5, true",
-    "10, 10,  15,  23,  false",
-    "10, 30,  35,  35,  false",
-    "90, 90,  45,  1,   true",
-    "90, 90,  60,  30,  false",
-    "90, 50,  45,  45,  false"
-  })
-  void aFaultMustWorsenAFigureByAFifthAndDoubleItOrOutweighLaterFaults(
-      double normal, double without, double with, double actual, boolean isCause) {
-    ServiceLevels run =
-        ClientStatistics.of(run().lasting(100).crash(10, 20).ending()).serviceLevels();
-
-    assertThat(
-            new IsolatedFault(run, run.baseline())
-                .causes(levels -> levels == run ? with : without, normal, actual))
-        .isEqualTo(isCause);
-  }
-
-  private static List<Boolean> isolated(ScriptedRun run) {
-    Ending ending = run.ending();
-    return FaultImpact.of(ending).stream()
-        .map(impact -> FaultImpactAnalysis.canIsolate(impact, ending))
-        .toList();
-  }
-
-  @Test
-  void theFirstFiveCloseFaultsDuringWhichServiceIsSlowerAreIsolated() {
-    ScriptedRun many = steady().fault("slow", 1000, 1500, taking(1000, END, 13));
-    LongStream.of(2500, 3990, 4500, 5000, 5500, 6000, 6500)
-        .forEach(time -> many.fault("clock", time, time + 500));
-
-    assertThat(isolated(many)).containsExactly(false, false, true, true, true, true, true, false);
-    assertThat(
-            isolated(steady().fault("slow", 1000, 3000, taking(1000, END, 11)).crash(2000, 2500)))
-        .containsExactly(false, false);
-    assertThat(
-            isolated(
-                steady()
-                    .fault("slow", 1000, 3000, taking(1000, END, 13))
-                    .crash(2000, 2200)
-                    .crash(2500, 2690)))
-        .containsExactly(true, true, false);
-    assertThat(isolated(steady().crash(1000, 3000).crash(2000, 2500, failing(2000, 2200))))
-        .containsExactly(false, true);
+    assertThat(rises(run)).containsExactly("p99 10 -> 30", "", "");
+    assertThat(phases(run))
+        .extracting(FaultPhases::describeFaults)
+        .containsExactly(
+            "the fault at 2 s (while the clock fault at 3 s was active too)",
+            "the fault at 3 s (while the slow fault at 2 s was active too)",
+            "the fault at 7 s");
   }
 
   /** The second half of the time after the fault begins at 7 s. */

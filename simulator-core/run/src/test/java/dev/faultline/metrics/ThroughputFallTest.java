@@ -44,7 +44,7 @@ class ThroughputFallTest {
             ThroughputFall::shortfall,
             ThroughputFall::exceedsOutages)
         .containsExactly(millis(2000), 25.0, 50.0, 50.0, true);
-    assertThat(fall.withFault()).containsPattern("25.*/s instead of 50.*/s .* 2 s");
+    assertThat(fall.describe()).containsPattern("25.*/s instead of 50.*/s");
     assertThat(falls(loop().fault("slow", 2000, 4000, taking(2000, 4000, 39))).getFirst())
         .isEmpty();
     assertThat(falls(run().crash(2000, 4000, failing(2000, 4000))).getFirst())
@@ -86,18 +86,16 @@ class ThroughputFallTest {
   }
 
   @Test
-  void overlappingFaultsAreComparedWithTheRunWithoutThem() {
-    List<Optional<ThroughputFall>> falls =
-        falls(
-            loop()
-                .fault("slow", 2000, 8000, taking(2000, 8000, 40))
-                .fault("clock", 3000, 4000)
-                .fault("slow", 4000, 8000, taking(4000, 8000, 80)));
+  void overlappingFaultsAreComparedWithTheBaseline() {
+    ScriptedRun run =
+        loop()
+            .fault("slow", 2000, 8000, taking(2000, 8000, 40))
+            .fault("slow", 4000, 8000, taking(4000, 8000, 80));
 
-    assertThat(falls.getFirst().orElseThrow().during()).isEqualTo(25);
-    assertThat(falls.get(1)).isEmpty();
-    assertThat(falls.getLast().orElseThrow())
-        .returns(12.5, ThroughputFall::during)
-        .returns(50.0, ThroughputFall::shortfall);
+    ThroughputFall second = falls(run).getLast().orElseThrow();
+
+    assertThat(second).returns(12.5, ThroughputFall::during).returns(50.0, ThroughputFall::normal);
+    assertThat(second.withFault(run.ending()))
+        .endsWith("during the fault at 4 s (while the slow fault at 2 s was active too)");
   }
 }

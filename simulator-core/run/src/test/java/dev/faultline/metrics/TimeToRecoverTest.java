@@ -32,7 +32,8 @@ class TimeToRecoverTest {
         .isEqualTo(TimeSinceFault.Kind.CUT_SHORT);
     assertThat(verdict(timeToRecover("<= 3002ms"), ending)).isEqualTo(PASS);
     assertThat(why(timeToRecover("< 3002ms"), ending))
-        .contains("at 2s: recovery after 3.002s, expected");
+        .contains(
+            "at 2s: recovery after 3.002s (from 2s to the end of the dip in 2s..5.002s), expected");
     assertThat(timeToRecover("< 9s").describeFigure(ending).orElseThrow()).contains("3.002s");
     assertThat(timeToRecover("> 1s").describeFigure(ending)).isEmpty();
   }

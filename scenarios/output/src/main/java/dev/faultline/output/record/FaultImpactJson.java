@@ -5,6 +5,7 @@ import dev.faultline.history.FaultObservations;
 import dev.faultline.metrics.FaultImpact;
 import dev.faultline.metrics.FaultImpactAnalysis;
 import dev.faultline.metrics.TimeSinceFault;
+import dev.faultline.metrics.TimedDip;
 import dev.faultline.reports.ServiceLevelFormatter;
 import dev.faultline.reports.page.JsonValues;
 import dev.faultline.servicelevel.FaultTimeline;
@@ -73,7 +74,15 @@ final class FaultImpactJson {
               .ifPresent(
                   most -> json.writeNumberProperty("recoverAtMostMillis", JsonValues.millis(most)));
         });
+    JsonHelpers.objects(
+        json, "dips", FaultImpactAnalysis.dips(impact, result.ending()), dip -> dip(json, dip));
     counts(json, impact.executedTwice(), impact.writesLost());
+  }
+
+  private static void dip(JsonGenerator json, TimedDip dip) {
+    json.writeNumberProperty("fromMillis", JsonValues.millis(dip.from()));
+    json.writeNumberProperty("toMillis", JsonValues.millis(dip.to()));
+    json.writeNumberProperty("timedFromMillis", JsonValues.millis(dip.timedFrom()));
   }
 
   /** Writes what a fault was, and when. */

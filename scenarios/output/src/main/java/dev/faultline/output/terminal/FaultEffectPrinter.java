@@ -85,7 +85,7 @@ final class FaultEffectPrinter {
         .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
         .filter(ThroughputFall::exceedsOutages)
         .max(Comparator.comparingDouble(ThroughputFall::shortfall))
-        .ifPresent(fall -> rows.row("throughput", fall.withFault()));
+        .ifPresent(fall -> rows.row("throughput", fall.withFault(result.ending())));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();
   }

@@ -97,7 +97,6 @@ final class LatencyPhaseFormatter {
         levels.clientRegions().stream()
             .flatMap(region ->
                 riseOfMedian(phases, region)
-                    .filter(rise -> phases.causes(rise, Optional.of(region)))
                     .map(rise -> new Finding(impact, phases, rise, false, Optional.of(region)))
                     .stream())
             .toList();
@@ -167,8 +166,8 @@ final class LatencyPhaseFormatter {
         + found.region().map(region -> " for clients in " + region + ":").orElse("")
         + " "
         + byPhase
-        + " the fault at "
-        + NumberFormats.since(found.impact().fault().from())
+        + " "
+        + found.phases().describeFaults()
         + (found.impact().outages().isEmpty() ? "" : ", apart from its outage")
         + (found.region().isPresent()
             ? ""
