@@ -83,7 +83,7 @@ final class HandlerRunner {
       } else if (running instanceof MultiSessionNode<M> host) {
         host.receive(ends.receiver(), ends.sender(), (M) message);
       }
-      machine.runDeferred();
+      machine.finishHandler();
     } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       fail(machine, type.name(), thrown);
     }
@@ -106,7 +106,7 @@ final class HandlerRunner {
     begin(machine, kind, null, 0, type, content, cause, 0);
     try {
       action.run();
-      machine.runDeferred();
+      machine.finishHandler();
     } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       fail(machine, type.name(), thrown);
     }

@@ -81,6 +81,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   private boolean startsAtResume;
   private boolean awaitsFirstMessage;
   private boolean isRefusing;
+  private boolean stopsRetries;
   private @Nullable GracefulShutdown stopping;
   private boolean isFree;
   private int pauses;
@@ -172,7 +173,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     try {
       node = Objects.requireNonNull(program.apply(started), "the node factory returned null");
       node.start();
-      started.runDeferred();
+      started.finishHandler();
     } catch (Throwable thrown) { // Anything thrown here comes from protocol code.
       HandlerRunner.fail(this, "start", thrown);
     }
@@ -456,10 +457,25 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
     }
   }
 
-  /** Runs the actions that the handler deferred, unless the node has stopped. */
-  void runDeferred() {
+  /** Makes its later incarnations stop the retries of abandoned operations. */
+  public void stopRetriesOfAbandonedOperations() {
+    stopsRetries = true;
+  }
+
+  boolean stopsRetries() {
+    return stopsRetries;
+  }
+
+  /** Returns the scope of a new operation; null if the machine is down, or stops no retries. */
+  public @Nullable OperationScope newOperationScope() {
+    RetrySuppressor retries = current == null ? null : current.retries();
+    return retries == null ? null : new OperationScope(retries);
+  }
+
+  /** Completes a handler that has returned, unless the node has stopped. */
+  void finishHandler() {
     if (current != null) {
-      current.runDeferred();
+      current.finishHandler();
     }
   }
 

@@ -43,9 +43,17 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
 
   private @Nullable SimulatedWorkers<?> workers;
 
+  /** Null unless the node is a client with one operation at a time in each session. */
+  private final @Nullable RetrySuppressor retries;
+
   NodeIncarnationContext(Machine<M> machine, World world) {
     this.machine = machine;
     this.world = world;
+    this.retries = machine.stopsRetries() ? new RetrySuppressor() : null;
+  }
+
+  @Nullable RetrySuppressor retries() {
+    return retries;
   }
 
   /** Returns a context as the incarnation that it is; an embedded one is rejected. */
@@ -126,6 +134,14 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   }
 
   private void transmit(NodeId to, Object message) {
+    if (retries != null && retries.holdsSends()) {
+      retries.hold(() -> transmitNow(to, message));
+    } else {
+      transmitNow(to, message);
+    }
+  }
+
+  private void transmitNow(NodeId to, Object message) {
     announce(machine.id(), to, message);
     world.network().send(machine, to, message);
   }
@@ -133,6 +149,14 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   /** Sends a message on behalf of an additional session. */
   void sendAs(NodeId session, NodeId to, M message) {
     requireSendable(to, message);
+    if (retries != null && retries.holdsSends()) {
+      retries.hold(() -> transmitAs(session, to, message));
+    } else {
+      transmitAs(session, to, message);
+    }
+  }
+
+  private void transmitAs(NodeId session, NodeId to, M message) {
     announce(session, to, message);
     world.network().sendAs(machine, session, to, message);
   }
@@ -200,12 +224,15 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     deferred.add(action);
   }
 
-  void runDeferred() {
-    if (deferred == null) {
-      return;
+  /** Runs what the handler has deferred, and releases what it has sent. */
+  void finishHandler() {
+    if (deferred != null) {
+      for (Runnable next = deferred.poll(); next != null; next = deferred.poll()) {
+        next.run();
+      }
     }
-    for (Runnable next = deferred.poll(); next != null; next = deferred.poll()) {
-      next.run();
+    if (retries != null) {
+      retries.endHandler();
     }
   }
 

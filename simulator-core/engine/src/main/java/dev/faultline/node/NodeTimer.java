@@ -35,6 +35,12 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   private long queuedSequence;
   private @Nullable Event fired;
 
+  /** The operation of a client that started this timer; null on other nodes. */
+  private @Nullable OperationScope operation;
+
+  /** Whether it does not fire although it is running; see {@link OperationScope}. */
+  private boolean isSuspended;
+
   NodeTimer(
       NodeIncarnationContext<?> incarnation,
       Machine<?> machine,
@@ -56,6 +62,11 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
       throw new IllegalArgumentException("a timer's delay must not be negative, got " + delayNanos);
     }
     incarnation.requireAlive();
+    RetrySuppressor retries = incarnation.retries();
+    if (retries != null) {
+      operation = retries.restarted(operation);
+      isSuspended = false;
+    }
     running = true;
     fired = null;
     if (work == null) {
@@ -73,6 +84,21 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     if (running && fired == null) {
       arm();
     }
+  }
+
+  void suspend() {
+    isSuspended = true;
+  }
+
+  void resume() {
+    if (isSuspended) {
+      isSuspended = false;
+      rearm();
+    }
+  }
+
+  @Nullable OperationScope operation() {
+    return operation;
   }
 
   private void arm() {
@@ -114,7 +140,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
       return;
     }
     // Paused work is armed again when its machine resumes.
-    if (!running || (work != null && machine.isPaused())) {
+    if (!running || isSuspended || (work != null && machine.isPaused())) {
       queued = null;
     } else if (queuedTime != fireTime || queuedSequence != sequence) {
       queuedTime = fireTime;
@@ -142,6 +168,10 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     }
     fired = null;
     running = false;
+    RetrySuppressor retries = incarnation.retries();
+    if (retries != null) {
+      retries.beginHandlerOf(this);
+    }
     return true;
   }
 

@@ -541,6 +541,9 @@ final class SimulationAssembler {
     Function<Context<M>, Client<M, ?, ?>> pool =
         context -> new SessionPool<>(context, client, engine::now);
     Machine<M> machine = connect(world, id, pooled ? pool : client, Optional.empty());
+    if (!GuardedDeployment.multiplexes(system)) {
+      machine.stopRetriesOfAbandonedOperations();
+    }
     cluster.addClient(machine);
     return machine;
   }

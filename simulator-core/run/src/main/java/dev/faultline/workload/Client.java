@@ -15,6 +15,10 @@ import org.apiguardian.api.API;
  * timeout. The caller then records {@link Outcome.Unknown} and may invoke the next operation, which
  * abandons the open one: the client stops retrying it and never completes it.
  *
+ * <p>Between the timeout and the next operation, the simulator stops the retries: it discards what
+ * a handler sends if that handler restarts a timer of the operation, which is one that {@code
+ * invoke} or another such timer has started. So start heartbeats in {@link #start}.
+ *
  * <p>If a protocol declares that its clients <em>multiplex</em>, many operations are open at once,
  * and none abandons another.
  *
@@ -33,7 +37,8 @@ public interface Client<M, O, R> extends Node<M> {
   void invoke(O operation, Consumer<Outcome<R>> done);
 
   /**
-   * Starts an operation with a known timeout.
+   * Starts an operation with a known timeout. A client that overrides this method must stop its
+   * retries itself.
    *
    * @param timeoutNanos the timeout, counted from now
    */

@@ -8,6 +8,7 @@ import dev.faultline.history.OperationListener;
 import dev.faultline.history.Outcome;
 import dev.faultline.history.UnsentReason;
 import dev.faultline.node.Machine;
+import dev.faultline.node.OperationScope;
 import dev.faultline.service.CustomOperation;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.trace.Recorder;
@@ -116,6 +117,7 @@ final class ClientDriver {
     private final long deadline = invoked + timedRequests * timeout;
     private final long incarnation = machine.incarnation();
     private final OperationLabels labels = new OperationLabels();
+    private final @Nullable OperationScope scope = machine.newOperationScope();
     private final long id;
     private boolean isOpen;
     private @Nullable OpenOperation older;
@@ -133,15 +135,21 @@ final class ClientDriver {
       if (tape != null) {
         tape.began(recorder.current(), id);
       }
-      if (machine.program() instanceof Client<?, ?, ?> client) {
-        ((Client<?, Object, Object>) client)
-            .invoke(due.operation(), Math.max(0, deadline - engine.now()), labels, this);
+      Invocation invocation =
+          new Invocation(due.operation(), Math.max(0, deadline - engine.now()), labels, scope);
+      if (machine.program() instanceof SessionPool<?> pool) {
+        pool.invoke(invocation, this);
+      } else if (machine.program() instanceof Client<?, ?, ?> client) {
+        invocation.passTo((Client<?, Object, Object>) client, this);
       }
     }
 
     @Override
     public void accept(Outcome<Object> outcome) {
       if (isOpen) {
+        if (scope != null) {
+          scope.close();
+        }
         complete(this, ended(outcome));
       }
     }
@@ -419,6 +427,9 @@ final class ClientDriver {
 
   private void onTimeout(Event event) {
     while (oldest != null && oldest.deadline <= engine.now()) {
+      if (oldest.scope != null) {
+        oldest.scope.abandon();
+      }
       complete(oldest, oldest.ended(new Outcome.Unknown<>()));
     }
     if (oldest == null) {

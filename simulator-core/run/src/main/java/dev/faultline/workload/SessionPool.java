@@ -74,16 +74,10 @@ public final class SessionPool<M>
       this.client = client;
     }
 
-    void invoke(
-        Object operation,
-        long timeoutNanos,
-        OperationLabels labels,
-        Consumer<Outcome<Object>> done) {
+    void invoke(Invocation operation, Consumer<Outcome<Object>> done) {
       long invocation = ++invocations;
-      client.invoke(
-          operation,
-          timeoutNanos,
-          labels,
+      operation.passTo(
+          client,
           outcome -> {
             if (invocation == invocations) {
               busyUntil = 0;
@@ -146,25 +140,29 @@ public final class SessionPool<M>
     invoke(operation, timeoutNanos, new OperationLabels(), done);
   }
 
-  /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */
   @Override
   public void invoke(
       Object operation, long timeoutNanos, OperationLabels labels, Consumer<Outcome<Object>> done) {
+    invoke(new Invocation(operation, timeoutNanos, labels, null), done);
+  }
+
+  /** Starts an operation on the first idle session, so a light load uses few, warm sessions. */
+  void invoke(Invocation operation, Consumer<Outcome<Object>> done) {
     long time = now.getAsLong();
     for (Session<M> session : sessions) {
       if (session.busyUntil <= time) {
-        session.busyUntil = time + timeoutNanos;
-        session.invoke(operation, timeoutNanos, labels, done);
+        session.busyUntil = time + operation.timeoutNanos();
+        session.invoke(operation, done);
         return;
       }
     }
     Session<M> opened =
         add(MultiSessionNode.context(context, context.self().session(sessions.size() + 1)));
-    opened.busyUntil = time + timeoutNanos;
+    opened.busyUntil = time + operation.timeoutNanos();
     context.report(new PoolSize(sessions.size()));
     opened.client.start();
     // Work deferred by start() runs first, as it would on a separate machine.
-    context.defer(() -> opened.invoke(operation, timeoutNanos, labels, done));
+    context.defer(() -> opened.invoke(operation, done));
   }
 
   @Override
