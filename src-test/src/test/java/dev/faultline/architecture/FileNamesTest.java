@@ -7,12 +7,16 @@ import dev.faultline.testkit.scenario.Scenarios;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A checkout on macOS or Windows keeps only one of two files whose names differ in case alone. */
 class FileNamesTest {
+  /**
+   * A checkout on macOS or Windows keeps only one of two files whose names differ in case alone.
+   */
   @Test
   void noTwoSourcesDifferOnlyInCase() throws IOException {
     for (Path module : Modules.all()) {
@@ -22,5 +26,27 @@ class FileNamesTest {
             .doesNotHaveDuplicates();
       }
     }
+  }
+
+  /**
+   * A registration is named after its interface. Nothing else fails if that type moves: its
+   * providers just vanish.
+   */
+  @Test
+  void eachServiceRegistrationNamesATypeThatExists() throws IOException {
+    List<String> types = new ArrayList<>();
+    for (Path module : Modules.all()) {
+      Path folder = Scenarios.ROOT.resolve(module).resolve("src/main/resources/META-INF/services");
+      try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+        files.forEach(file -> types.add(file.getFileName().toString()));
+      }
+    }
+
+    assertThat(types)
+        .isNotEmpty()
+        .allSatisfy(type ->
+            assertThat(ClassLoader.getSystemResource(type.replace('.', '/') + ".class"))
+                .as(type)
+                .isNotNull());
   }
 }
