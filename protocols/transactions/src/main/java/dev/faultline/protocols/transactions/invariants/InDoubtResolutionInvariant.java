@@ -13,10 +13,8 @@ import dev.faultline.trace.Fact;
 import dev.faultline.trace.Wiped;
 import dev.faultline.values.NodeId;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -35,8 +33,8 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
 
   private final SortedMap<Vote, Sighting> open = new TreeMap<>();
 
-  /** The loss of a disk that erased the prepare record of an open vote; never iterated. */
-  private final Map<Vote, Sighting> wipes = new HashMap<>();
+  /** The open votes whose prepare record was lost with a disk; never iterated. */
+  private final Set<Vote> wiped = new HashSet<>();
 
   private record Vote(NodeId node, Txid id) implements Comparable<Vote> {
     private static final Comparator<Vote> ORDER =
@@ -73,9 +71,7 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
           open.put(new Vote(node, id), verdicts.sighting());
       case Finished finished -> open.remove(new Vote(node, finished.id()));
       case Wiped() ->
-          open.keySet().stream()
-              .filter(vote -> vote.node().equals(node))
-              .forEach(vote -> wipes.putIfAbsent(vote, verdicts.sighting()));
+          open.keySet().stream().filter(vote -> vote.node().equals(node)).forEach(wiped::add);
       default -> {}
     }
   }
@@ -91,18 +87,13 @@ final class InDoubtResolutionInvariant extends NamedInvariant {
       return;
     }
     Vote first = open.firstKey();
-    Sighting wipe = wipes.get(first);
-    if (wipe == null) {
-      verdicts.violated(
-          List.of(open.get(first)),
-          ViolationMessage.of(
-              "%s prepared %s, but never committed or aborted it", first.node(), first.id()));
-    } else {
-      verdicts.violated(
-          List.of(open.get(first), wipe),
-          ViolationMessage.of(
-              "%s prepared %s and then lost its disk, so it never committed or aborted that transaction",
-              first.node(), first.id()));
-    }
+    verdicts.violated(
+        List.of(open.get(first)),
+        wiped.contains(first)
+            ? ViolationMessage.of(
+                "%s prepared %s and then lost its disk, so it never committed or aborted that transaction",
+                first.node(), first.id())
+            : ViolationMessage.of(
+                "%s prepared %s, but never committed or aborted it", first.node(), first.id()));
   }
 }

@@ -32,8 +32,7 @@ class InDoubtResolutionInvariantTest {
     invariant.atRest(court);
     court.finds(
         "n2 prepared T1.1 and then lost its disk, so it never committed or aborted that transaction",
-        vote,
-        new Wiped());
+        vote);
   }
 
   @Test
