@@ -10,8 +10,10 @@ import java.util.Optional;
 public final class ModelScopes {
   private ModelScopes() {}
 
+  /** Returns the scope that every run of a scenario shows: that of the model of one real system. */
   public static Optional<ModelScope> of(Scenario scenario, Protocols protocols) {
-    return of(protocols.require(scenario.system().protocol()));
+    Protocol<?> protocol = protocols.require(scenario.system().protocol());
+    return protocol instanceof ModelScope.General ? Optional.empty() : of(protocol);
   }
 
   public static Optional<ModelScope> of(Protocol<?> protocol) {

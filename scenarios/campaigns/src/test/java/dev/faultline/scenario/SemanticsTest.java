@@ -62,7 +62,7 @@ class SemanticsTest {
   @Test
   void aHangThatTheFirstReleaseStoredKeepsItsSemantics(@TempDir Path folder) throws IOException {
     String printed = new ScenarioWriter(protocols).print(read(PLAIN), Optional.empty());
-    String stored = printed.replace("semantics: 8\n", "");
+    String stored = printed.replace("semantics: 9\n", "");
 
     assertThat(load(folder.resolve("scenario.yaml"), stored)).isEqualTo(Semantics.V1);
     assertThat(load(folder.resolve("scenario.yaml"), printed)).isEqualTo(Semantics.CURRENT);

@@ -96,7 +96,7 @@ class RoundTripTest {
             """
             name: least
             about: ""
-            semantics: 8
+            semantics: 9
             seed: 1
             duration: 60s
             system:

@@ -3,17 +3,22 @@ package dev.faultline.diagnostic;
 import java.util.List;
 
 /**
- * What the model of a real system covers. A question outside it gets no warning of its own, so
- * every run shows this statement.
+ * What a protocol covers of the real systems that it stands for.
  *
  * @param system with its version: {@code Kafka 4.3 and its Java clients}
  * @param notModelled the most important first; a run's summary has as many as fit on a line
  */
 public record ModelScope(String system, List<String> modelled, List<String> notModelled) {
-  /** A protocol that models a real system. */
+  /** A protocol that declares its scope. */
   public interface Provider {
     ModelScope scope();
   }
+
+  /**
+   * A protocol that models no single product. Its runs do not show the whole scope: a diagnostic
+   * names an omission if the scenario meets it.
+   */
+  public interface General extends Provider {}
 
   public ModelScope {
     modelled = List.copyOf(modelled);

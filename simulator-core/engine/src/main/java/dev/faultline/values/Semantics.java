@@ -16,10 +16,11 @@ public enum Semantics {
   V5,
   V6,
   V7,
-  V8;
+  V8,
+  V9;
 
   /** The version of this release. It is raised when a correction changes runs. */
-  public static final Semantics CURRENT = V8;
+  public static final Semantics CURRENT = V9;
 
   /**
    * Returns the version with the given number.

@@ -24,8 +24,10 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Failed;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadOnly;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResponse;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResult;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Refusal;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Response;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
@@ -174,6 +176,7 @@ final class Coordinator {
       case ReadResponse response -> onRead(from, response);
       case StepEnded ended -> steps.ifPresent(dispatcher -> dispatcher.onEnded(ended));
       case Yes yes -> vote(from, yes);
+      case ReadOnly vote -> undecided(vote.id()).ifPresent(attempt -> onReadOnly(attempt, vote));
       case Conflict(Txid id) -> undecided(id).ifPresent(this::abortForRetry);
       case Refusal(Txid id) -> undecided(id).ifPresent(this::refuse);
       case Inquiry(Txid id) -> sendOutcome(from, id);
@@ -184,6 +187,7 @@ final class Coordinator {
       case Decision decision -> {} // for participants
       case Timestamped decision -> {} // for participants
       case Response response -> {} // for clients
+      case ReadResult result -> {} // for clients
       case Busy busy -> {} // for clients
       case AskElsewhere refusal -> {} // for clients
       case Inner inner -> {} // for the log
@@ -290,6 +294,14 @@ final class Coordinator {
         commit(attempt);
       }
     }
+  }
+
+  /** Finishes without a log record and without phase 2. A retry of the request reads again. */
+  private void onReadOnly(Attempt attempt, ReadOnly vote) {
+    close(attempt);
+    context.send(
+        attempt.session.client(),
+        new ReadResult(attempt.session.life(), attempt.number, vote.seen()));
   }
 
   private void onVoteTimeout(Txid id) {

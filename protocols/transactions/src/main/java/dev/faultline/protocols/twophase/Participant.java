@@ -7,6 +7,7 @@ import dev.faultline.protocols.transactions.Item;
 import dev.faultline.protocols.transactions.commitment.Branch;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedReadOnly;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.LockWaitAborted;
 import dev.faultline.protocols.transactions.commitment.LockWaitQueue;
@@ -21,6 +22,7 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ExecuteStep;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadOnly;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadRequest;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResponse;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Refusal;
@@ -109,6 +111,7 @@ final class Participant implements Role<TwoPhaseMessage> {
         case ReadResponse response -> {} // for the coordinator
         case StepEnded ended -> {} // for the coordinator
         case Yes yes -> {} // for the coordinator
+        case ReadOnly vote -> {} // for the coordinator
         case Conflict conflict -> {} // for the coordinator
         case Refusal refusal -> {} // for the coordinator
         case Acknowledgement acknowledgement -> {} // for the coordinator
@@ -215,13 +218,35 @@ final class Participant implements Role<TwoPhaseMessage> {
     Optional<Branch> branch =
         Branch.of(
             prepare.id(), prepare.age(), prepare.items(), prepare.participants(), state::value);
-    if (branch.isPresent()) {
-      log.prepare(branch.get());
-      vote(branch.get());
-    } else {
+    if (branch.isEmpty()) {
       lockQueue.release(prepare.id());
       context.send(coordinator, new Refusal(prepare.id()));
+    } else if (mayVoteReadOnly(prepare)) {
+      voteReadOnly(branch.get());
+    } else {
+      log.prepare(branch.get());
+      vote(branch.get());
     }
+  }
+
+  /**
+   * Releasing a lock is safe only once the transaction has all its locks. Participants lock in
+   * parallel when they prepare, so only a sole participant knows that.
+   */
+  private static boolean mayVoteReadOnly(Prepare prepare) {
+    return prepare.participants().size() == 1
+        && !prepare.items().isEmpty()
+        && prepare.items().stream().allMatch(Item.Read.class::isInstance);
+  }
+
+  private void voteReadOnly(Branch branch) {
+    context.report(new VotedReadOnly(branch.id()));
+    context.send(coordinator, new ReadOnly(branch.id(), branch.seen()));
+    // Deferred, because a long queue of readers would otherwise be served recursively.
+    context.defer(() -> {
+      lockQueue.release(branch.id());
+      reportGauges();
+    });
   }
 
   private void vote(Branch branch) {

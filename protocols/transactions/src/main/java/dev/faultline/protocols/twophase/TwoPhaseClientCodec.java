@@ -8,6 +8,7 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.AskElsewhere;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Busy;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Done;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inner;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResult;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import java.util.Optional;
 
@@ -27,6 +28,8 @@ public final class TwoPhaseClientCodec implements TransactionWire<TwoPhaseMessag
     return switch (message) {
       case Done(var incarnation, var number, var seen) ->
           Optional.of(new TransactionReply.Done(incarnation, number, seen));
+      case ReadResult(var incarnation, var number, var seen) ->
+          Optional.of(new TransactionReply.Done(incarnation, number, Optional.of(seen)));
       case TwoPhaseMessage.Failed(var incarnation, var number, var step, var timedOut) ->
           Optional.of(new TransactionReply.Failed(incarnation, number, step, timedOut));
       case Busy(var incarnation, var number, var age) ->

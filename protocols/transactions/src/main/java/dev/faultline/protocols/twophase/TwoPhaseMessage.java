@@ -38,6 +38,13 @@ public sealed interface TwoPhaseMessage {
    */
   record Failed(long life, long number, String step, boolean timedOut) implements Response {}
 
+  /** To a client: the values of a read-only vote. Unlike {@link Done}, it follows no log record. */
+  record ReadResult(long life, long number, List<Seen> seen) implements TwoPhaseMessage {
+    public ReadResult {
+      seen = List.copyOf(seen);
+    }
+  }
+
   /** The final response to a request, which the coordinator caches for its retries. */
   sealed interface Response extends TwoPhaseMessage {
     long number();
@@ -114,6 +121,16 @@ public sealed interface TwoPhaseMessage {
   /** A yes vote: the participant is prepared. It includes the values that were read. */
   record Yes(Txid id, List<Seen> seen) implements About {
     public Yes {
+      seen = List.copyOf(seen);
+    }
+  }
+
+  /**
+   * The vote of the only participant of a transaction that writes nothing. It holds no locks, and
+   * needs no decision (R*, the READ vote).
+   */
+  record ReadOnly(Txid id, List<Seen> seen) implements About {
+    public ReadOnly {
       seen = List.copyOf(seen);
     }
   }

@@ -3,12 +3,15 @@ package dev.faultline.protocols.twophase;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.protocols.transactions.Item;
+import dev.faultline.protocols.transactions.Seen;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.Txid;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Conflict;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadOnly;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadResult;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Submit;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.testkit.FakeContext;
@@ -85,5 +88,21 @@ class CoordinatorTest {
 
     context.fakeDisk().completeSyncs();
     assertThat(sent()).containsExactly(new Decision(id, true));
+  }
+
+  @Test
+  void aReadOnlyVoteIsAnsweredWithoutASyncOrADecision() {
+    TwoPhaseNode node = start();
+    context.fakeDisk().completeSyncs();
+    node.receive(CLIENT, new Submit(1, 1, Optional.empty(), List.of(new Item.Read("k1"))));
+    Txid id = ((Prepare) sent().getFirst()).id();
+    List<Seen> seen = List.of(new Seen("k1", Optional.of("v")));
+
+    node.receive(PARTICIPANT, new ReadOnly(id, seen));
+    assertThat(sent()).containsExactly(new ReadResult(1, 1, seen));
+
+    node.receive(PARTICIPANT, new ReadOnly(id, seen));
+    context.fakeDisk().completeSyncs();
+    assertThat(sent()).isEmpty();
   }
 }

@@ -16,11 +16,13 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.Conflict;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Decision;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Inquiry;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Prepare;
+import dev.faultline.protocols.twophase.TwoPhaseMessage.ReadOnly;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Refusal;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeContext.Sent;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -231,5 +233,38 @@ class ParticipantTest {
     node.receive(COORDINATOR, new Decision(id(1), false));
 
     assertThat(told(1)).containsExactly(new Sent<>("n3", new Decision(id(1), true)));
+  }
+
+  private void read(long number, NodeId... participants) {
+    node.receive(
+        COORDINATOR,
+        new Prepare(
+            id(number), id(number), id(1), List.of(new Item.Read("a")), List.of(participants)));
+  }
+
+  @Test
+  void aSoleReaderVotesWithoutASyncAndKeepsNoLock() {
+    read(1, context.self());
+    context.runFor(Duration.ZERO);
+    assertThat(context.takeSent())
+        .containsExactly(
+            new Sent<>("n1", new ReadOnly(id(1), List.of(new Seen("a", Optional.empty())))));
+
+    prepare(2, 1, "a");
+    context.fakeDisk().completeSyncs();
+    assertThat(context.takeSent())
+        .singleElement()
+        .extracting(Sent::message)
+        .isInstanceOf(Yes.class);
+  }
+
+  @Test
+  void oneOfSeveralReadersKeepsItsLock() {
+    read(1, context.self(), OTHER);
+    context.fakeDisk().completeSyncs();
+    context.takeSent();
+
+    prepare(2, 1, "a");
+    assertThat(context.takeSent()).containsExactly(new Sent<>("n1", new Conflict(id(2))));
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.protocols.balancer.system;
 
 import dev.faultline.check.Invariant;
 import dev.faultline.check.Sometimes;
+import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.node.Context;
 import dev.faultline.node.Node;
 import dev.faultline.order.Administrator;
@@ -19,6 +20,7 @@ import dev.faultline.random.Distribution;
 import dev.faultline.simulation.ClockAssumption;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.Deployment;
+import dev.faultline.simulation.DiagnosticProvider;
 import dev.faultline.simulation.FaultBudget;
 import dev.faultline.simulation.Recovery;
 import dev.faultline.simulation.RunRequirements;
@@ -36,11 +38,16 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The servers, any balancers in front of them, and the route to the servers. */
 record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route route)
-    implements Deployment<BalancerMessage>, ServerTraits, RunRequirements, StateView.Provider {
+    implements Deployment<BalancerMessage>,
+        ServerTraits,
+        RunRequirements,
+        StateView.Provider,
+        DiagnosticProvider {
   private static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(5);
 
   /** The recovery time allowed for load reports, latency averages and breakers, in periods. */
@@ -158,6 +165,11 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   @Override
   public List<ConfigProblem> misfits(RunSettings run) {
     return new BalancerConfigWarnings(route, run).all();
+  }
+
+  @Override
+  public List<Diagnostic> diagnose(RunSettings run, Predicate<String> isDefault) {
+    return BalancerDiagnostics.of(route);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.faultline.protocols.balancer.system;
 
+import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.DiagnosticTypes;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.balancer.BalancerConfig;
 import dev.faultline.protocols.balancer.BalancerRules;
 import dev.faultline.protocols.balancer.RequestsService;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 /** The protocol {@code balancer}: load balancing with built-in and custom policies. */
 @BuiltInProtocol("balancer")
 public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
-    implements Protocol<BalancerConfig>, Extensible<PolicyProvider> {
+    implements Protocol<BalancerConfig>, Extensible<PolicyProvider>, ModelScope.General {
   static final Tier SERVERS = new Tier("servers", 's', 3, 1);
   static final Tier BALANCERS = new Tier("balancers", 'b', 1, 0);
 
@@ -48,6 +51,25 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
   }
 
   @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "load balancers like Envoy, nginx and gRPC's",
+        List.of(
+            "policies and weights",
+            "active and passive health checks",
+            "priorities, zones and subsets",
+            "timeouts, retries and hedging",
+            "circuit breakers and load shedding"),
+        List.of(
+            "nginx's and HAProxy's least connections per weight",
+            "connection pools and their limits",
+            "TLS",
+            "HTTP/2 streams",
+            "service discovery and DNS",
+            "Envoy's unhealthy_interval"));
+  }
+
+  @Override
   public Class<PolicyProvider> extensionPoint() {
     return PolicyProvider.class;
   }
@@ -60,6 +82,11 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
   @Override
   public BalancerConfig defaults() {
     return BalancerConfig.DEFAULT;
+  }
+
+  @Override
+  public List<DiagnosticType> diagnosticTypes() {
+    return DiagnosticTypes.declaredIn(BalancerDiagnostics.class);
   }
 
   @Override

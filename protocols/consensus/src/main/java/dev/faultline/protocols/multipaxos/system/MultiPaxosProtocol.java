@@ -1,6 +1,7 @@
 package dev.faultline.protocols.multipaxos.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.consensus.common.WipedServerCollector;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -28,7 +29,7 @@ import java.util.stream.Stream;
 /** The entry point of the protocol {@code multi-paxos}. */
 @BuiltInProtocol("multi-paxos")
 public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
-    implements Protocol<MultiPaxosConfig> {
+    implements Protocol<MultiPaxosConfig>, ModelScope.General {
   /** Creates the protocol; it has no state. */
   public MultiPaxosProtocol() {
     super(
@@ -38,6 +39,24 @@ public final class MultiPaxosProtocol extends DeclaredProtocol<MultiPaxosConfig>
                     + " (Lamport, Paxos Made Simple, 2001, section 3).")
             .services(MultiPaxosDeployment.KV, MultiPaxosDeployment.REGISTER)
             .flaws(MultiPaxosFlaw.values(), MultiPaxosFlaw::flaw, MultiPaxosFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Multi-Paxos with a stable leader",
+        List.of(
+            "phase 1 for all slots",
+            "any quorum system",
+            "snapshots",
+            "reconfiguration",
+            "client sessions",
+            "reads by read index or lease"),
+        List.of(
+            "the sizes of messages and snapshots",
+            "the storage engine and its compaction",
+            "fast and leaderless variants, such as Fast Paxos and EPaxos",
+            "Byzantine servers"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.paxos.system;
 
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.paxos.PaxosConfig;
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
 /** The entry point of the protocol {@code paxos}. */
 @BuiltInProtocol(PaxosProtocol.NAME)
 public final class PaxosProtocol extends DeclaredProtocol<PaxosConfig>
-    implements Protocol<PaxosConfig> {
+    implements Protocol<PaxosConfig>, ModelScope.General {
   static final String NAME = "paxos";
 
   public PaxosProtocol() {
@@ -29,6 +30,22 @@ public final class PaxosProtocol extends DeclaredProtocol<PaxosConfig>
                     + " Made Simple\", 2001).")
             .services(PaxosDeployment.DECISION)
             .flaws(PaxosFlaw.values(), PaxosFlaw::flaw, PaxosFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "single-decree Paxos",
+        List.of(
+            "both phases for each key",
+            "separate proposers, acceptors and learners",
+            "any quorum system",
+            "randomized back-off"),
+        List.of(
+            "changing a chosen value, as in CASPaxos or Cassandra's lightweight transactions",
+            "reconfiguration",
+            "Fast Paxos",
+            "Byzantine servers"));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.consensus.common.WipedServerCollector;
 import dev.faultline.protocols.kit.DeclaredProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
@@ -30,7 +31,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 @BuiltInProtocol("raft")
 public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
-    implements Protocol<RaftConfig> {
+    implements Protocol<RaftConfig>, ModelScope.General {
   /** Creates the protocol; it has no state. */
   public RaftProtocol() {
     super(
@@ -40,6 +41,26 @@ public final class RaftProtocol extends DeclaredProtocol<RaftConfig>
                     + " Ousterhout, USENIX ATC 2014).")
             .services(RaftDeployment.KV, RaftDeployment.REGISTER)
             .flaws(RaftFlaw.values(), RaftFlaw::flaw, RaftFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "Raft as in Ongaro's dissertation",
+        List.of(
+            "elections, pre-vote and leadership transfer",
+            "log replication and snapshots",
+            "membership changes and learners",
+            "client sessions",
+            "reads by read index or lease"),
+        List.of(
+            "the sizes of messages and snapshots",
+            "the storage engine and its compaction",
+            "forwarding of writes by followers",
+            "watches and leases of keys",
+            "several Raft groups",
+            "witnesses",
+            "Byzantine servers"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.choreography.system;
 
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.choreography.ChoreographyConfig;
@@ -19,7 +20,7 @@ import java.util.Optional;
 /** The protocol {@code saga-by-events}. */
 @BuiltInProtocol(ChoreographyProtocol.NAME)
 public final class ChoreographyProtocol extends WorkflowProtocol<ChoreographyConfig>
-    implements Protocol<ChoreographyConfig> {
+    implements Protocol<ChoreographyConfig>, ModelScope.General {
   static final String NAME = "saga-by-events";
 
   public ChoreographyProtocol() {
@@ -29,6 +30,23 @@ public final class ChoreographyProtocol extends WorkflowProtocol<ChoreographyCon
                 "Choreographed sagas: services exchange events through a broker, n1, and follow the"
                     + " workflow without an orchestrator (Richardson 2018, section 4.2.1).")
             .flaws(ChoreographyFlaw.values(), ChoreographyFlaw::flaw, ChoreographyFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "choreographed sagas",
+        List.of(
+            "services with an outbox",
+            "a broker with at-least-once delivery",
+            "branches",
+            "compensations"),
+        List.of(
+            "a replicated broker, its partitions and consumer groups",
+            "dead-letter queues",
+            "the duration of compensations",
+            "limits on concurrent steps",
+            "new versions of a running workflow"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.faultline.protocols.saga.system;
 
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.business.WorkflowProtocol;
 import dev.faultline.protocols.kit.ProtocolSpec;
 import dev.faultline.protocols.saga.FlawTrackingSagaRules;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /** The protocol {@code saga}. */
 @BuiltInProtocol(SagaProtocol.NAME)
 public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
-    implements Protocol<SagaConfig> {
+    implements Protocol<SagaConfig>, ModelScope.General {
   static final String NAME = "saga";
 
   public SagaProtocol() {
@@ -32,6 +33,24 @@ public final class SagaProtocol extends WorkflowProtocol<SagaConfig>
                     + " orchestrates, and the other servers run the services (Garcia-Molina and Salem,"
                     + " SIGMOD 1987).")
             .flaws(SagaFlaw.values(), SagaFlaw::flaw, SagaFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "orchestrated sagas",
+        List.of(
+            "steps, branches and their time limits",
+            "retries and idempotency keys",
+            "compensations",
+            "the orchestrator's log",
+            "reconciliation"),
+        List.of(
+            "a replicated orchestrator",
+            "the duration of compensations",
+            "limits on concurrent steps",
+            "new versions of a running workflow",
+            "nested sagas"));
   }
 
   @Override

@@ -61,6 +61,14 @@ public sealed interface CommitmentFact extends Fact {
     }
   }
 
+  /** The only participant of a transaction that writes nothing has read, and prepared nothing. */
+  record VotedReadOnly(Txid id) implements CommitmentFact {
+    @Override
+    public String describe() {
+      return "voted read-only on " + id;
+    }
+  }
+
   /** A coordinator's commit decision is durable. */
   record Recorded(Txid id) implements CommitmentFact, OutcomeFact {
     @Override

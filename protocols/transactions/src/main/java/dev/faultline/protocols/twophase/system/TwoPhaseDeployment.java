@@ -20,6 +20,7 @@ import dev.faultline.protocols.transactions.BankService;
 import dev.faultline.protocols.transactions.TransactionMapper;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedReadOnly;
 import dev.faultline.protocols.transactions.commitment.InDoubtTimeCollector;
 import dev.faultline.protocols.transactions.commitment.LockWaitCollector;
 import dev.faultline.protocols.transactions.commitment.Shards;
@@ -33,6 +34,7 @@ import dev.faultline.protocols.twophase.TwoPhaseRules;
 import dev.faultline.protocols.twophase.WorkflowTransactionMapper;
 import dev.faultline.protocols.twophase.invariants.TwoPhaseInvariants;
 import dev.faultline.random.Distribution;
+import dev.faultline.random.RandomValues;
 import dev.faultline.simulation.ConfigProblem;
 import dev.faultline.simulation.ConsistencyGuarantees;
 import dev.faultline.simulation.Deployment;
@@ -56,6 +58,7 @@ import java.util.function.Function;
  * Deploys coordinators and participants.
  *
  * @param placesOrders whether the run's clients use the workflow, if there is one
+ * @param serviceTime the median time that a server of the run takes for a message
  */
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
@@ -63,7 +66,8 @@ record TwoPhaseDeployment(
     List<NodeId> coordinators,
     Shards shards,
     Optional<WorkflowTransactionMapper> workflow,
-    boolean placesOrders)
+    boolean placesOrders,
+    Optional<Duration> serviceTime)
     implements DeclaredDeployment<TwoPhaseMessage>,
         RunDependentDeployment,
         ConsistencyGuarantees,
@@ -99,6 +103,7 @@ record TwoPhaseDeployment(
                 new FactCoverageGoal<>(
                     TwoPhaseProtocol.NAME + "/aborted", false, Decided.class, it -> !it.commit()))
             .maySee("back-in-doubt", InDoubt.class)
+            .maySee("read-only-vote", VotedReadOnly.class)
             .timeouts(
                 List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.timeout())))
             .recovery(() -> {
@@ -118,13 +123,19 @@ record TwoPhaseDeployment(
               }
             }));
     return new TwoPhaseDeployment(
-        spec, config, coordinators, shards, workflow, /* placesOrders= */ true);
+        spec, config, coordinators, shards, workflow, /* placesOrders= */ true, Optional.empty());
   }
 
   @Override
   public Deployment<?> forRun(RunSettings run) {
     return new TwoPhaseDeployment(
-        spec, config, coordinators, shards, workflow, TwoPhaseProtocol.placesOrders(run));
+        spec,
+        config,
+        coordinators,
+        shards,
+        workflow,
+        TwoPhaseProtocol.placesOrders(run),
+        run.service().map(time -> Duration.ofNanos(time.sample(RandomValues.atQuantile(0.5)))));
   }
 
   /**
@@ -156,6 +167,9 @@ record TwoPhaseDeployment(
   public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
     List<DiagnosticCollector> collectors =
         new ArrayList<>(LockWaitCollector.of(config.locks(), warmUpNanos, durationNanos));
+    serviceTime.ifPresent(
+        time -> collectors.add(new InquiryOverloadCollector(config.inquiry(), time)));
+    collectors.add(new SoleParticipantCollector(warmUpNanos, durationNanos));
     workflow.ifPresent(
         own -> collectors.add(new StepTimeoutCollector(own.plan(), /* runsLateSteps= */ false)));
     return collectors;

@@ -2,6 +2,7 @@ package dev.faultline.protocols.twophase.system;
 
 import dev.faultline.diagnostic.DiagnosticType;
 import dev.faultline.diagnostic.DiagnosticTypes;
+import dev.faultline.diagnostic.ModelScope;
 import dev.faultline.protocols.business.WorkflowConfigWarnings;
 import dev.faultline.protocols.business.WorkflowDiagnostics;
 import dev.faultline.protocols.kit.DeclaredProtocol;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
 /** The protocol {@code two-phase-commit}. */
 @BuiltInProtocol(TwoPhaseProtocol.NAME)
 public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
-    implements Protocol<TwoPhaseConfig> {
+    implements Protocol<TwoPhaseConfig>, ModelScope.General {
   static final String NAME = "two-phase-commit";
 
   public TwoPhaseProtocol() {
@@ -45,6 +46,26 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
                     + " TODS 1986).")
             .services(TransactionMapper.SERVICES.toArray(String[]::new))
             .flaws(TwoPhaseFlaw.values(), TwoPhaseFlaw::flaw, TwoPhaseFlaw::rules));
+  }
+
+  @Override
+  public ModelScope scope() {
+    return new ModelScope(
+        "two-phase commit with presumed abort, as in R*",
+        List.of(
+            "votes, decisions and their logs",
+            "the read-only vote of a sole participant",
+            "cooperative termination",
+            "three isolation levels",
+            "a replicated coordinator"),
+        List.of(
+            "one-phase commit for a sole participant",
+            "shared read locks",
+            "interactive transactions",
+            "deadlock detection",
+            "replicated participants",
+            "heuristic decisions and XA",
+            "presumed commit"));
   }
 
   @Override
@@ -94,7 +115,10 @@ public final class TwoPhaseProtocol extends DeclaredProtocol<TwoPhaseConfig>
   @Override
   public List<DiagnosticType> diagnosticTypes() {
     return DiagnosticTypes.declaredIn(
-        WorkflowDiagnostics.class, InDoubtTimeCollector.class, LockWaitCollector.class);
+        WorkflowDiagnostics.class,
+        InDoubtTimeCollector.class,
+        LockWaitCollector.class,
+        SoleParticipantCollector.class);
   }
 
   @Override

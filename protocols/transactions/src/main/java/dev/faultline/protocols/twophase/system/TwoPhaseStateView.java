@@ -5,6 +5,7 @@ import dev.faultline.protocols.transactions.commitment.CommitmentFact.Decided;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Finished;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.InDoubt;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.Recorded;
+import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedReadOnly;
 import dev.faultline.protocols.transactions.commitment.CommitmentFact.VotedYes;
 import dev.faultline.protocols.transactions.commitment.RequestFact.Attempted;
 import dev.faultline.protocols.transactions.commitment.Txid;
@@ -75,6 +76,13 @@ final class TwoPhaseStateView implements StateView {
       case VotedYes(Txid id) -> {
         transactions.set(id, node, VOTE, "yes", Tone.GOOD);
         prepared(id, node);
+      }
+      case VotedReadOnly(Txid id) -> {
+        transactions.set(id, node, VOTE, "read-only", Tone.GOOD);
+        NodeId coordinator = undecided.remove(id);
+        if (coordinator != null) {
+          transactions.set(id, coordinator, DECISION, "none needed", Tone.NEUTRAL);
+        }
       }
       case InDoubt(Txid id) -> prepared(id, node);
       case Recorded(Txid id) -> decided(id, node, true);
