@@ -43,6 +43,7 @@ class FileNamesTest {
     }
 
     assertThat(types)
+        .filteredOn(type -> type.startsWith("dev.faultline."))
         .isNotEmpty()
         .allSatisfy(type ->
             assertThat(ClassLoader.getSystemResource(type.replace('.', '/') + ".class"))

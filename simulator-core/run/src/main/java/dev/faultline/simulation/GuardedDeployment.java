@@ -194,6 +194,16 @@ public final class GuardedDeployment<M> implements ForwardingDeployment<M> {
     return !(initial(deployment) instanceof GuardedDeployment<?> guarded) || guarded.multiplexes;
   }
 
+  /**
+   * Returns whether a client's next operation abandons its open one. If there is no protocol to
+   * ask, that is assumed of a client that gets one at a time.
+   */
+  static boolean hasSequentialClients(Deployment<?> deployment, WorkloadSettings load) {
+    return initial(deployment) instanceof GuardedDeployment<?> guarded
+        ? !guarded.multiplexes
+        : !load.allowsSeveralOpen();
+  }
+
   @Override
   public Deployment<M> delegate() {
     return system;

@@ -541,7 +541,7 @@ final class SimulationAssembler {
     Function<Context<M>, Client<M, ?, ?>> pool =
         context -> new SessionPool<>(context, client, engine::now);
     Machine<M> machine = connect(world, id, pooled ? pool : client, Optional.empty());
-    if (!GuardedDeployment.multiplexes(system)) {
+    if (GuardedDeployment.hasSequentialClients(system, settings.workload().orElseThrow())) {
       machine.stopRetriesOfAbandonedOperations();
     }
     cluster.addClient(machine);

@@ -6,10 +6,13 @@ import dev.faultline.fixtures.Runs;
 import dev.faultline.fixtures.Stage;
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.simulation.Simulation;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -19,11 +22,7 @@ class AbandonedOperationTest {
   private static final long MS = 1_000_000;
   private static final NodeId SERVER = NodeId.of("n1");
 
-  private final List<Long> arrivals = new ArrayList<>();
-  private final Stage stage =
-      new Stage()
-          .reacting(
-              (context, from, message) -> arrivals.add(context.nanoTime() / (100 * MS) * 100));
+  private final Stage stage = new Stage();
 
   /** Sends a message every 400 ms. */
   private static final class Sender {
@@ -48,16 +47,19 @@ class AbandonedOperationTest {
             .withArrivals(
                 Optional.empty(),
                 new Arrivals.Times(IntStream.of(millis).mapToObj(Duration::ofMillis).toList()));
-    stage.play(new Runs().lasting(Duration.ofSeconds(4)).workload(load)).run();
+    Simulation simulation = stage.play(new Runs().lasting(Duration.ofSeconds(4)).workload(load));
+    List<Long> arrivals = new ArrayList<>();
+    stage.reacting(
+        (context, from, message) -> arrivals.add(simulation.now().toMillis() / 100 * 100));
+    simulation.run();
     return arrivals;
   }
 
   @Test
   void retriesEndAtTheTimeoutAndResumeWithTheNextOperation() {
-    List<Sender> retries = new ArrayList<>();
-    stage
-        .opening((node, context) -> retries.add(new Sender(context)))
-        .serving((context, operation, done) -> retries.getLast().send());
+    Map<NodeId, Sender> retries = new HashMap<>();
+    stage.serving((context, operation, done) ->
+        retries.computeIfAbsent(context.self(), client -> new Sender(context)).send());
 
     assertThat(arrivalsWithOperationsAt(0, 2_000))
         .containsExactly(0L, 400L, 800L, 2_000L, 2_400L, 2_800L);
