@@ -76,8 +76,8 @@ final class MessageDelivery implements Receiver {
   void answerInKernel(Event event, Endpoint to) {
     undelivered(event, "refused");
     Endpoint from = directory.get(Network.origin(event));
-    if (from != null && event.origin != null && event.subject != null) {
-      network.resets().refuse(from, to, event.origin, event.subject, event.cause);
+    if (from != null && event.origin != null && event.subject instanceof HandshakeMessage request) {
+      network.resets().refuse(from, to, event.origin, request.accepted(), event.cause);
     }
   }
 

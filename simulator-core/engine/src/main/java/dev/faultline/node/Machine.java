@@ -355,7 +355,7 @@ public final class Machine<M> implements Endpoint, Prefetchable, DiskHost, WorkH
   public void arrive(Event event) {
     if (isFree) {
       HandlerRunner.message(this, event);
-    } else if (host != null && event.subject instanceof HandshakeMessage && !host.isPaused()) {
+    } else if (event.subject instanceof HandshakeMessage && (host == null || !host.isPaused())) {
       world.network().answerInKernel(event, this);
     } else {
       traceIfHeld(event.number);
