@@ -14,7 +14,7 @@ public enum Answer {
   GAVE_UP(Status.TIMED_OUT),
   /** The deadline has passed, so no response is sent. */
   NONE(Status.TIMED_OUT),
-  /** The host's process is down or shutting down. */
+  /** The host's process is down or shutting down, or the connect timeout has passed. */
   REFUSED(Status.REJECTED),
   /** The connection broke while the call was open. The request may have been executed. */
   RESET(Status.TIMED_OUT),

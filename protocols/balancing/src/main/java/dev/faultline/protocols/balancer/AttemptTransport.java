@@ -13,6 +13,11 @@ public interface AttemptTransport<R> {
   /** Returns the hash by which key-based policies pick a host. */
   long key(R request);
 
+  /** Asks a host for a connection for an attempt; called only if there is a connect timeout. */
+  default void connect(NodeId to, long sequence) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no handshake");
+  }
+
   /**
    * Sends an attempt.
    *

@@ -3,6 +3,8 @@ package dev.faultline.protocols.balancer;
 import dev.faultline.node.Context;
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.protocols.balancer.BalancerMessage.Cancel;
+import dev.faultline.protocols.balancer.BalancerMessage.Connect;
+import dev.faultline.protocols.balancer.BalancerMessage.ConnectReply;
 import dev.faultline.protocols.balancer.BalancerMessage.Health;
 import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
 import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
@@ -87,6 +89,11 @@ final class BalancerAttemptTransport implements AttemptTransport<RequestPayload>
   }
 
   @Override
+  public void connect(NodeId to, long sequence) {
+    context.send(to, new Connect(session, sequence));
+  }
+
+  @Override
   public void send(NodeId to, RequestPayload demand, long sequence, int number, long timeoutNanos) {
     context.send(to, new Call(demand, session, sequence, number, calls.toldNanos(timeoutNanos)));
   }
@@ -103,20 +110,26 @@ final class BalancerAttemptTransport implements AttemptTransport<RequestPayload>
 
   void receive(NodeId from, BalancerMessage message) {
     switch (message) {
+      case ConnectReply reply -> onConnectReply(from, reply);
       case Reply reply -> onReply(heard(from).id(), reply);
       case LoadReport(double load) -> policy.reported(heard(from), load, context.nanoTime());
       case IdleNotice notice -> policy.idle(heard(from));
       case Health health -> hostSet.receive(from, health.content());
       case Call call -> {}
+      case Connect connect -> {}
       case Cancel cancel -> {}
       case Subscribe subscribe -> {}
     }
   }
 
-  /** Handles a call or probe whose connection was refused because the peer is down. */
+  /** Handles the answer of a peer's kernel: a refusal, or a connection to a hung process. */
   void refused(NodeId peer, BalancerMessage message) {
     if (message instanceof Call call) {
       onReply(peer, call.reply(Answer.REFUSED));
+    } else if (message instanceof Connect connect) {
+      onConnectReply(peer, connect.reply(false));
+    } else if (message instanceof ConnectReply reply) {
+      onConnectReply(peer, reply);
     } else if (message instanceof Health(Probe(long round))) {
       hostSet.receive(peer, new ProbeFailed(round));
     }
@@ -130,6 +143,12 @@ final class BalancerAttemptTransport implements AttemptTransport<RequestPayload>
     UpstreamHost upstream = Objects.requireNonNull(upstreams.find(from));
     subscriptions.heard(upstream);
     return upstream;
+  }
+
+  private void onConnectReply(NodeId from, ConnectReply reply) {
+    if (reply.session() == session) {
+      sender.connectEnded(from, reply.sequence(), reply.isAccepted());
+    }
   }
 
   private void onReply(NodeId from, Reply reply) {

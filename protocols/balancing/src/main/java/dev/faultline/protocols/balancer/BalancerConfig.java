@@ -29,6 +29,9 @@ import java.util.TreeMap;
     advice = "set health.check.timeout and health.check.unhealthyThreshold")
 @UnknownKeyHint(keys = "valueSize", advice = "set bytes.request and bytes.answer")
 @UnknownKeyHint(keys = "clientRetry", advice = "set clients.attemptTimeout and clients.retries")
+@UnknownKeyHint(
+    keys = {"connectTimeout", "connect_timeout", "proxy_connect_timeout"},
+    advice = "set balancers.connectTimeout or clients.connectTimeout")
 public record BalancerConfig(
     @About(
             "The load balancing policy: random, round-robin, weighted-random, "

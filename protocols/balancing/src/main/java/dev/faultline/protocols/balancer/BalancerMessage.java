@@ -1,6 +1,8 @@
 package dev.faultline.protocols.balancer;
 
 import dev.faultline.network.Envelope;
+import dev.faultline.network.Handshake;
+import dev.faultline.network.HandshakeMessage;
 import dev.faultline.network.Sized;
 import dev.faultline.protocols.balancer.calls.CallSettings;
 import dev.faultline.protocols.balancer.health.HealthMessage;
@@ -44,6 +46,21 @@ public sealed interface BalancerMessage {
 
   record Reply(int session, long sequence, Answer answer, long bytes)
       implements BalancerMessage, Sized {}
+
+  /** Opens a connection for the call with this sequence number, as TCP's SYN does. */
+  record Connect(int session, long sequence)
+      implements BalancerMessage, Handshake, HandshakeMessage {
+    @Override
+    public ConnectReply accepted() {
+      return reply(true);
+    }
+
+    ConnectReply reply(boolean isAccepted) {
+      return new ConnectReply(session, sequence, isAccepted);
+    }
+  }
+
+  record ConnectReply(int session, long sequence, boolean isAccepted) implements BalancerMessage {}
 
   /** Cancels a call because another attempt finished first. */
   record Cancel(int session, long sequence) implements BalancerMessage {

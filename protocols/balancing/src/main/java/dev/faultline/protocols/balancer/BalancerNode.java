@@ -6,6 +6,8 @@ import dev.faultline.node.Node;
 import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.protocols.balancer.BalancerMessage.Cancel;
+import dev.faultline.protocols.balancer.BalancerMessage.Connect;
+import dev.faultline.protocols.balancer.BalancerMessage.ConnectReply;
 import dev.faultline.protocols.balancer.BalancerMessage.Health;
 import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
 import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
@@ -47,6 +49,8 @@ public final class BalancerNode
   public void receive(NodeId from, BalancerMessage message) {
     switch (message) {
       case Call call -> forward(from, call);
+      case Connect connect -> context.send(from, connect.reply(!endpoint.isStopping()));
+      case ConnectReply reply -> transport.receive(from, reply);
       case Reply reply -> transport.receive(from, reply);
       case LoadReport report -> transport.receive(from, report);
       case IdleNotice notice -> transport.receive(from, notice);

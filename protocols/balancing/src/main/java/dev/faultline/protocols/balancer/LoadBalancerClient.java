@@ -29,6 +29,10 @@ public final class LoadBalancerClient
   private final BalancerAttemptTransport transport;
   private final RetryingCaller<RequestPayload> caller;
   private final Sizes sizes;
+
+  /** Whether {@link Answer#REFUSED} can also stand for a connect timeout, on either hop. */
+  private final boolean hasConnectTimeout;
+
   private long requests;
 
   public LoadBalancerClient(Context<BalancerMessage> context, Route route) {
@@ -36,6 +40,9 @@ public final class LoadBalancerClient
     this.self = context.self();
     this.sizes = route.config().bytes().orElse(Sizes.NONE);
     CallSettings calls = route.config().clientCalls();
+    this.hasConnectTimeout =
+        calls.connectTimeout().isPresent()
+            || route.config().balancerCalls().connectTimeout().isPresent();
     this.transport = new BalancerAttemptTransport(context, route, calls);
     this.caller = new RetryingCaller<>(context, transport.sender(), calls);
   }
@@ -100,27 +107,31 @@ public final class LoadBalancerClient
     }
   }
 
-  private static @Nullable Outcome<Served> outcome(Answer answer) {
+  private @Nullable Outcome<Served> outcome(Answer answer) {
     return switch (answer) {
       case SERVED -> SERVED;
       case QUEUE_FULL -> new Outcome.Failed<>("the server's queue was full");
       case ERROR -> new Outcome.Failed<>("the server answered with an error");
       case BREAKER_OPEN -> new Outcome.Failed<>("a circuit breaker was open");
       case NO_HOST -> new Outcome.Failed<>("no server was healthy");
-      case REFUSED, UNAVAILABLE -> new Outcome.Failed<>("the connection was refused");
+      case REFUSED, UNAVAILABLE ->
+          new Outcome.Failed<>(
+              hasConnectTimeout
+                  ? "the connection was refused or timed out"
+                  : "the connection was refused");
       case GAVE_UP, RESET -> new Outcome.Unknown<>();
       case NONE -> null; // the workload times out by itself, on a clock without drift
     };
   }
 
-  private static @Nullable String errorName(Answer answer) {
+  private @Nullable String errorName(Answer answer) {
     return switch (answer) {
       case SERVED, NONE -> null;
       case QUEUE_FULL -> "queue full";
       case ERROR -> "server error";
       case BREAKER_OPEN -> "circuit breaker open";
       case NO_HOST -> "no healthy server";
-      case REFUSED, UNAVAILABLE -> "connection refused";
+      case REFUSED, UNAVAILABLE -> hasConnectTimeout ? "connect failure" : "connection refused";
       case RESET -> FailureReason.CONNECTION_RESET;
       case GAVE_UP -> "attempt timeout";
     };

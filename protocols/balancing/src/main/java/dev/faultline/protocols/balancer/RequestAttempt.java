@@ -8,8 +8,10 @@ final class RequestAttempt {
   final Upstream upstream;
   final long sequence;
   final long sentNanos;
-  final long deadlineNanos;
   final Consumer<Answer> done;
+
+  /** Set again when a new connection is established, because the timeout starts only then. */
+  long deadlineNanos;
 
   /** The previous attempt of the same request. */
   final @Nullable RequestAttempt earlier;

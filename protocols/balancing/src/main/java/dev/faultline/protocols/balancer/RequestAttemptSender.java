@@ -29,6 +29,9 @@ public final class RequestAttemptSender<R> {
   private final AttemptDeadlineTracker deadlines;
   private final HostPicker picker;
 
+  /** Null without a connect timeout, where attempts need no connection. */
+  private final @Nullable ConnectionPool connections;
+
   /** Creates a sender; {@code hostSet} offers the policy some of the {@code upstreams}. */
   public RequestAttemptSender(
       Context<?> context,
@@ -50,6 +53,11 @@ public final class RequestAttemptSender<R> {
     this.transport = transport;
     this.deadlines = new AttemptDeadlineTracker(context, attempt -> end(attempt, Answer.NONE));
     this.picker = new HostPicker(context, policyName, policy, hostSet, upstreams);
+    this.connections =
+        calls
+            .connectTimeout()
+            .map(timeout -> new ConnectionPool(context, timeout, transport, this::end))
+            .orElse(null);
   }
 
   /**
@@ -78,10 +86,39 @@ public final class RequestAttemptSender<R> {
     }
     long timeoutNanos = calls.timeoutNanos(leftNanos);
     RequestAttempt attempt = upstream.begin(context.nanoTime(), timeoutNanos, done, earlier);
-    deadlines.add(attempt);
-    hostSet.sent(upstream, attempt.sentNanos);
-    transport.send(upstream.id(), request, attempt.sequence, number, timeoutNanos);
+    if (connections == null || connections.takeIdle(upstream.id())) {
+      deadlines.add(attempt);
+      hostSet.sent(upstream, attempt.sentNanos);
+      transport.send(upstream.id(), request, attempt.sequence, number, timeoutNanos);
+    } else {
+      hostSet.sent(upstream, attempt.sentNanos);
+      connections.open(attempt, leftNanos, left -> sendConnected(attempt, request, number, left));
+    }
     return attempt;
+  }
+
+  /** Starts the attempt's timeout only now, as Envoy's {@code onPoolReady} does. */
+  private void sendConnected(RequestAttempt attempt, R request, int number, long leftNanos) {
+    long timeoutNanos = calls.timeoutNanos(leftNanos);
+    attempt.deadlineNanos = context.nanoTime() + timeoutNanos;
+    deadlines.add(attempt);
+    transport.send(attempt.upstream.id(), request, attempt.sequence, number, timeoutNanos);
+  }
+
+  /**
+   * Sends or fails the attempt that waits for this connection. One that has been sent is left
+   * alone, because a copy of its handshake can be refused while it is executed.
+   */
+  void connectEnded(NodeId host, long sequence, boolean isAccepted) {
+    RequestAttempt attempt = find(host, sequence);
+    if (attempt == null || connections == null) {
+      return;
+    }
+    if (isAccepted) {
+      connections.established(attempt);
+    } else if (connections.abandon(attempt)) {
+      end(attempt, Answer.REFUSED);
+    }
   }
 
   AttemptTransport<R> transport() {
@@ -96,27 +133,34 @@ public final class RequestAttemptSender<R> {
   /** Cancels an open attempt, without counting it against the host in policy or health state. */
   void cancel(RequestAttempt attempt) {
     long now = context.nanoTime();
-    deadlines.remove(attempt);
+    boolean wasSent = stopWaiting(attempt);
     attempt.upstream.end(attempt, Status.TIMED_OUT, now - attempt.sentNanos, now);
-    transport.cancel(attempt.upstream.id(), attempt.sequence);
+    if (wasSent) {
+      transport.cancel(attempt.upstream.id(), attempt.sequence);
+    }
   }
 
   /** Ends an attempt with the host's answer, unless it has ended already. */
   public void answered(NodeId from, long sequence, Answer answer) {
-    Upstream upstream = upstreams.find(from);
-    RequestAttempt attempt = upstream == null ? null : upstream.find(sequence);
+    RequestAttempt attempt = find(from, sequence);
     if (attempt != null) {
-      deadlines.remove(attempt);
+      stopWaiting(attempt);
+      if (connections != null && answer != Answer.REFUSED) {
+        connections.release(from);
+      }
       end(attempt, answer);
     }
   }
 
   /** Handles a connection reset. The open attempts on it may have been executed. */
   public void disconnected(NodeId peer) {
+    if (connections != null) {
+      connections.closeIdle(peer);
+    }
     failOpenAttempts(peer, Answer.RESET);
   }
 
-  /** Ends all open attempts to a host with this failure. */
+  /** Ends all open attempts to a host with this failure, or as refused if they were not sent. */
   public void failOpenAttempts(NodeId peer, Answer failure) {
     Upstream upstream = upstreams.find(peer);
     if (upstream == null) {
@@ -125,10 +169,23 @@ public final class RequestAttemptSender<R> {
     for (RequestAttempt attempt : upstream.openAttempts()) {
       // The end of one attempt may have cancelled another.
       if (attempt.isOpen()) {
-        deadlines.remove(attempt);
-        end(attempt, failure);
+        end(attempt, stopWaiting(attempt) ? failure : Answer.REFUSED);
       }
     }
+  }
+
+  private @Nullable RequestAttempt find(NodeId host, long sequence) {
+    Upstream upstream = upstreams.find(host);
+    return upstream == null ? null : upstream.find(sequence);
+  }
+
+  /** Stops the timeout of an open attempt, and returns whether its request has been sent. */
+  private boolean stopWaiting(RequestAttempt attempt) {
+    if (connections != null && connections.abandon(attempt)) {
+      return false;
+    }
+    deadlines.remove(attempt);
+    return true;
   }
 
   private void end(RequestAttempt attempt, Answer answer) {

@@ -6,6 +6,8 @@ import dev.faultline.node.Shutdown;
 import dev.faultline.protocols.balancer.BalancerFact.Executed;
 import dev.faultline.protocols.balancer.BalancerMessage.Call;
 import dev.faultline.protocols.balancer.BalancerMessage.Cancel;
+import dev.faultline.protocols.balancer.BalancerMessage.Connect;
+import dev.faultline.protocols.balancer.BalancerMessage.ConnectReply;
 import dev.faultline.protocols.balancer.BalancerMessage.Health;
 import dev.faultline.protocols.balancer.BalancerMessage.IdleNotice;
 import dev.faultline.protocols.balancer.BalancerMessage.LoadReport;
@@ -72,9 +74,11 @@ public final class ServerNode implements Node<BalancerMessage> {
   public void receive(NodeId from, BalancerMessage message) {
     switch (message) {
       case Call call -> onCall(from, call);
+      case Connect connect -> context.send(from, connect.reply(!endpoint.isStopping()));
       case Subscribe subscribe -> reporter.subscribe(from);
       case Health health -> endpoint.receive(from, health.content());
       case Cancel cancel -> open.cancel(from, cancel);
+      case ConnectReply reply -> {}
       case Reply reply -> {}
       case LoadReport report -> {}
       case IdleNotice notice -> {}

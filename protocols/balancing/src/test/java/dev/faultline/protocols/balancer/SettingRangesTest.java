@@ -27,6 +27,7 @@ class SettingRangesTest {
           hashing: { balanceFactor: X }                     | 0.9   | 1     | 1000    | 1001
           hashing: { sessions: X }                          | 0     | 1     | 1000000 | 1000001
           shedding: { background: 3, normal: X }            | 2     | 3     |         |
+          clients: { connectTimeout: X }                    | 0s    | 1ns   | 24h     | 25h
           clients: { attemptTimeout: X }                    | 0s    | 1ns   | 24h     | 25h
           clients: { deadlineMargin: X }                    |       | 0s    | 24h     | 25h
           clients: { retries: { attempts: X } }             | 0     | 1     | 100     | 101

@@ -6,13 +6,18 @@ import dev.faultline.values.Defaults;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.Require;
+import dev.faultline.values.UnknownKeyHint;
 import dev.faultline.values.Varied;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** The retry and timeout settings of one hop. Budgets, throttles and breakers are per node. */
+@UnknownKeyHint(keys = "proxy_connect_timeout", advice = "set connectTimeout")
 public record CallSettings(
+    @About(
+            "How long an attempt that finds no idle connection waits for a new one, before it fails as refused; above 0, at most 24h. If omitted, attempts need no connection.")
+        Optional<Duration> connectTimeout,
     @About(
             "The timeout of one attempt; above 0, at most 24h. If omitted, an attempt waits until the request's deadline.")
         Optional<Duration> attemptTimeout,
@@ -47,11 +52,16 @@ public record CallSettings(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           /* propagateDeadline= */ true,
           Duration.ZERO);
 
   public CallSettings {
     Require.withinADay("deadlineMargin", deadlineMargin);
+    if (connectTimeout.isPresent()) {
+      Require.positive("connectTimeout", connectTimeout.get());
+      Require.withinADay("connectTimeout", connectTimeout.get());
+    }
     if (attemptTimeout.isPresent()) {
       Require.positive("attemptTimeout", attemptTimeout.get());
       Require.withinADay("attemptTimeout", attemptTimeout.get());
@@ -116,6 +126,7 @@ public record CallSettings(
       Optional<HedgingPolicy> hedged,
       Optional<CircuitBreaker.Settings> breaking) {
     return new CallSettings(
+        connectTimeout,
         attemptTimeout,
         retrying,
         hedged,

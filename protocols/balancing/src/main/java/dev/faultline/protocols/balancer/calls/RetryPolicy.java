@@ -49,7 +49,10 @@ public record RetryPolicy(
      */
     REJECTED,
     TIMEOUT,
-    /** The host's process is down or shutting down, so the request was not executed. */
+    /**
+     * The host's process is down or shutting down, or the connect timeout has passed, so the
+     * request was not executed.
+     */
     REFUSED,
     /** The connection broke while the attempt was open, so it may have been executed. */
     RESET;

@@ -150,16 +150,22 @@ record BalancerDeployment(List<NodeId> servers, List<NodeId> balancers, Route ro
   public List<Timeout> timeouts() {
     // A balancer needs two responses, because Timeout counts a server's own response.
     return Stream.concat(
-            attemptTimeout("clients", route.config().clientCalls(), Timeout.Waiting.CLIENTS, 1),
-            attemptTimeout("balancers", route.config().balancerCalls(), Timeout.Waiting.SERVERS, 2))
+            timeoutsOf("clients", route.config().clientCalls(), Timeout.Waiting.CLIENTS, 1),
+            timeoutsOf("balancers", route.config().balancerCalls(), Timeout.Waiting.SERVERS, 2))
         .toList();
   }
 
-  private static Stream<Timeout> attemptTimeout(
+  private static Stream<Timeout> timeoutsOf(
       String section, CallSettings calls, Timeout.Waiting waiting, int answers) {
     String otherwise = "attempts time out before their responses arrive";
-    return calls.attemptTimeout().stream()
-        .map(wait -> new Timeout(section + ".attemptTimeout", wait, waiting, answers, otherwise));
+    String unconnected = "no connection is established in time";
+    return Stream.concat(
+        calls.connectTimeout().stream()
+            .map(wait ->
+                new Timeout(section + ".connectTimeout", wait, waiting, answers, unconnected)),
+        calls.attemptTimeout().stream()
+            .map(wait ->
+                new Timeout(section + ".attemptTimeout", wait, waiting, answers, otherwise)));
   }
 
   @Override

@@ -26,10 +26,11 @@ class CallSettingsTest {
 
   @Test
   void campaignsKeepTheTimeoutAndDrawNoRepetitionsWithoutLimits() {
-    assertThat(calls("attemptTimeout: 70ms").variants(List.of()))
+    assertThat(calls("connectTimeout: 9ms, attemptTimeout: 70ms").variants(List.of()))
         .anyMatch(each -> each.retries().isPresent())
         .anyMatch(each -> each.hedging().isPresent())
         .allMatch(each -> each.budget().isPresent() && each.throttle().isPresent())
+        .allMatch(each -> each.connectTimeout().equals(Optional.of(Duration.ofMillis(9))))
         .allMatch(each -> each.attemptTimeout().equals(Optional.of(Duration.ofMillis(70))));
   }
 }

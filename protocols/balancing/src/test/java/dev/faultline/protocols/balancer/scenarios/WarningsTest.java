@@ -57,6 +57,7 @@ class WarningsTest {
           routing: { zoneMinHosts: 6 }                     | routing.zoneMinHosts
           clients: { budget: {} }                          | clients.budget
           clients: { throttle: {} }                        | clients.throttle
+          clients: { connectTimeout: 1h }                  | clients.connectTimeout
           clients: { attemptTimeout: 1h }                  | clients.attemptTimeout
           clients: { retries: { host: any } }              | clients.retries.host
           clients: { retries: { attempts: 1, on: [error] } } | clients.retries

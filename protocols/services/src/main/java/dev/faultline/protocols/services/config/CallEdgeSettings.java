@@ -101,6 +101,7 @@ public record CallEdgeSettings(
   /** Returns the settings that the balancer's retry logic reads; throws if they conflict. */
   public CallSettings calls() {
     return new CallSettings(
+        /* connectTimeout= */ Optional.empty(),
         attemptTimeout,
         retries,
         hedging,

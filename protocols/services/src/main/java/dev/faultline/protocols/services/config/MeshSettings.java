@@ -86,6 +86,7 @@ public record MeshSettings(
                     new DurationRange(retries.backoff(), retries.backoff().multipliedBy(10)),
                     RetryPolicy.Jitter.FULL));
     return new CallSettings(
+        /* connectTimeout= */ Optional.empty(),
         retries.perTryTimeout().filter(any -> isEnabled),
         policy,
         Optional.empty(),
