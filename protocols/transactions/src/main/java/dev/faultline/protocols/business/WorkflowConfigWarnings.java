@@ -76,9 +76,24 @@ public final class WorkflowConfigWarnings {
         .flatMap(each -> each);
   }
 
-  /** Services that react to events get no retried requests. */
+  /** A service's own events do not reach it through the broker, so they are never redelivered. */
   public static List<InactiveSetting> inactiveInChoreography(WorkflowDefinition business) {
-    return Stream.concat(inactiveInSaga(business).stream(), onlyInOrchestration(business)).toList();
+    Plan plan = new Plan(business.steps(), business.services());
+    Stream<InactiveSetting> neverRepeated =
+        eachStep(
+            business,
+            "idempotencyKey",
+            "a step that waits for an event of another service",
+            step -> waitsForAnotherService(plan, step));
+    return Stream.concat(inactiveInSaga(business).stream(), neverRepeated).toList();
+  }
+
+  /** A step without predecessors waits for the order, which the first step's service publishes. */
+  private static boolean waitsForAnotherService(Plan plan, Step step) {
+    List<String> before = plan.before(step.name());
+    Stream<Step> publishers =
+        before.isEmpty() ? Stream.of(plan.steps().getFirst()) : before.stream().map(plan::step);
+    return publishers.anyMatch(other -> !other.at().equals(step.at()));
   }
 
   /** An atomic commit protocol rolls back; it neither compensates nor has a pivot. */
@@ -93,15 +108,11 @@ public final class WorkflowConfigWarnings {
   private static List<InactiveSetting> inactiveOutsideSagas(
       WorkflowDefinition business, String... keys) {
     Stream<InactiveSetting> ofSagas =
-        Stream.concat(Stream.of(keys), Stream.of("cancellable", "statusQuery", "reconcileEvery"))
+        Stream.concat(
+                Stream.of(keys),
+                Stream.of("cancellable", "statusQuery", "reconcileEvery", "idempotencyKey"))
             .flatMap(key -> eachStep(business, key, SAGA, step -> false));
-    return Stream.of(inactiveAnywhere(business), ofSagas, onlyInOrchestration(business))
-        .flatMap(each -> each)
-        .toList();
-  }
-
-  private static Stream<InactiveSetting> onlyInOrchestration(WorkflowDefinition business) {
-    return eachStep(business, "idempotencyKey", "protocol: saga", step -> false);
+    return Stream.concat(inactiveAnywhere(business), ofSagas).toList();
   }
 
   private static Stream<InactiveSetting> inactiveAnywhere(WorkflowDefinition business) {

@@ -1,6 +1,7 @@
 package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -54,7 +55,7 @@ final class EventSender {
     this.context = context;
     this.config = config;
     this.wrap = wrap;
-    this.timers = new TimerQueue<>(context, name, this::retransmit);
+    this.timers = new TimerQueue<>(context, name, this::onTimer);
   }
 
   private Channel channel(NodeId to) {
@@ -83,8 +84,22 @@ final class EventSender {
     }
   }
 
-  private void retransmit(NodeId to) {
+  /**
+   * On a busy channel, the timer outlives the event for which it was set. Retransmitting early is
+   * harmless if all steps are idempotent, but would otherwise repeat steps in a run without faults.
+   */
+  private void onTimer(NodeId to) {
     Channel channel = channel(to);
+    long waited = context.nanoTime() - channel.unacknowledged.firstEntry().getValue();
+    if (waited >= channel.timeoutNanos
+        || config.steps().stream().allMatch(Step::hasIdempotencyKey)) {
+      retransmit(to, channel);
+    } else {
+      timers.set(to, Duration.ofNanos(channel.timeoutNanos - waited));
+    }
+  }
+
+  private void retransmit(NodeId to, Channel channel) {
     channel.messages = 0;
     channel.waiting.addAll(channel.unacknowledged.keySet());
     channel.timeoutNanos =

@@ -43,6 +43,10 @@ final class Participant implements Role<ChoreographyMessage> {
   private final Plan plan;
   private final ServicePlacement places;
   private final ChoreographyRules rules;
+
+  /** This server's steps that have no idempotency key. */
+  private final List<Step> notIdempotent;
+
   private final SagaParticipantState service;
   private final ParticipantOutboxLog log;
   private final StepExecutor executor;
@@ -85,7 +89,11 @@ final class Participant implements Role<ChoreographyMessage> {
     this.plan = plan;
     this.places = places;
     this.rules = rules;
-    this.service = new SagaParticipantState(plan, config.initialBalance());
+    this.notIdempotent =
+        own(plan.steps()).stream().filter(step -> !step.hasIdempotencyKey()).toList();
+    this.service =
+        new SagaParticipantState(
+            plan, config.initialBalance(), /* keepsEnded= */ !notIdempotent.isEmpty());
     this.log =
         new ParticipantOutboxLog(
             context,
@@ -154,12 +162,40 @@ final class Participant implements Role<ChoreographyMessage> {
 
   private void consume(List<Event> events) {
     for (Event event : events) {
-      if (rules.actsOn(service.knows(event))) {
+      boolean seen = service.knows(event);
+      if (rules.actsOn(seen)) {
         log.append(new ParticipantLogRecord.Heard(event));
         log.markChanged(event.id());
       }
+      if (seen) {
+        repeatSteps(event);
+      }
     }
     log.whenDurable(() -> context.send(broker, new Delivered(events)));
+  }
+
+  /**
+   * Executes again the steps that cannot recognize a redelivered event. The first execution is left
+   * to {@link #advance}, because a step may still wait for other events.
+   */
+  private void repeatSteps(Event event) {
+    Txid id = event.id();
+    for (Step step : notIdempotent) {
+      if (triggers(event, step) && hasBegun(id, step)) {
+        executor.carryOutWithoutKey(id, service.state(id).order().orElseThrow(), step);
+      }
+    }
+  }
+
+  private boolean triggers(Event event, Step step) {
+    List<String> before = plan.before(step.name());
+    return before.isEmpty()
+        ? event instanceof Event.Placed
+        : event instanceof Event.Done done && before.contains(done.step());
+  }
+
+  private boolean hasBegun(Txid id, Step step) {
+    return executor.isWorking(id, step) || service.books().entry(id, step.name()).isPresent();
   }
 
   // Executing the workflow.

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 final class SagaParticipantState {
   private final Plan plan;
   private final StepLedger books;
+  private final boolean keepsEnded;
   private final SortedMap<Txid, OrderState> orderStates = new TreeMap<>();
 
   /** The low-water mark: all earlier orders have ended and were dropped. */
@@ -33,8 +34,13 @@ final class SagaParticipantState {
   private final ReplyCache<ClientRequest> replies = new ReplyCache<>();
   private long count;
 
-  SagaParticipantState(Plan plan, long initialBalance) {
+  /**
+   * @param keepsEnded whether ended orders are never dropped. A step that is not idempotent needs
+   *     its order whenever an event is redelivered, and only {@link Event.Placed} carries it.
+   */
+  SagaParticipantState(Plan plan, long initialBalance, boolean keepsEnded) {
     this.plan = plan;
+    this.keepsEnded = keepsEnded;
     this.books = new StepLedger(initialBalance);
   }
 
@@ -80,6 +86,9 @@ final class SagaParticipantState {
 
   /** Drops ended orders in id order, up to the first that is open or has an event in the outbox. */
   void dropEnded() {
+    if (keepsEnded) {
+      return;
+    }
     OrderState first = orderStates.get(oldest);
     while (first != null && first.isOver() && outbox.stream().noneMatch(first::knows)) {
       orderStates.remove(oldest);

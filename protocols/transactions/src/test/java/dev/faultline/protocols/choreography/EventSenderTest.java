@@ -11,6 +11,7 @@ import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,23 @@ class EventSenderTest {
 
     sender.acknowledged(NODE, events.subList(0, 1));
     assertThat(sent()).containsExactly(new Deliver(events.subList(3, 6)));
+  }
+
+  @Test
+  void withAStepThatIsNotIdempotentAnEventGetsItsWholeTimeout() {
+    ChoreographyConfig config =
+        ChoreographyStory.with("charge", "idempotencyKey", Optional.of(false));
+    EventSender patient = new EventSender(context, config, "outbox", Deliver::new);
+    patient.deliver(NODE, List.of(FIRST));
+    context.runFor(Duration.ofMillis(10));
+    patient.deliver(NODE, List.of(SECOND));
+    patient.acknowledged(NODE, List.of(FIRST));
+    assertThat(sent()).hasSize(2);
+
+    context.runFor(config.retry().min().minusMillis(1));
+    assertThat(sent()).isEmpty();
+    context.runFor(Duration.ofMillis(1));
+    assertThat(sent()).containsExactly(new Deliver(List.of(SECOND)));
   }
 
   @Test
