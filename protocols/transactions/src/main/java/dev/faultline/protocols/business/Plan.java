@@ -247,6 +247,17 @@ public final class Plan {
     return before.getOrDefault(step, List.of());
   }
 
+  /**
+   * Returns whether a step directly follows one of another service. A step without predecessors
+   * waits for the order, which the first step's service accepts.
+   */
+  public boolean waitsForAnotherService(Step step) {
+    List<String> predecessors = before(step.name());
+    return predecessors.isEmpty()
+        ? !steps.getFirst().at().equals(step.at())
+        : predecessors.stream().anyMatch(other -> !step(other).at().equals(step.at()));
+  }
+
   /** Returns the transitive successors of a step. */
   public Set<String> after(String step) {
     return after.getOrDefault(step, Set.of());

@@ -84,16 +84,8 @@ public final class WorkflowConfigWarnings {
             business,
             "idempotencyKey",
             "a step that waits for an event of another service",
-            step -> waitsForAnotherService(plan, step));
+            plan::waitsForAnotherService);
     return Stream.concat(inactiveInSaga(business).stream(), neverRepeated).toList();
-  }
-
-  /** A step without predecessors waits for the order, which the first step's service publishes. */
-  private static boolean waitsForAnotherService(Plan plan, Step step) {
-    List<String> before = plan.before(step.name());
-    Stream<Step> publishers =
-        before.isEmpty() ? Stream.of(plan.steps().getFirst()) : before.stream().map(plan::step);
-    return publishers.anyMatch(other -> !other.at().equals(step.at()));
   }
 
   /** An atomic commit protocol rolls back; it neither compensates nor has a pivot. */

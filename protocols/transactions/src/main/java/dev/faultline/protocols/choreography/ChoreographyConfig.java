@@ -1,6 +1,7 @@
 package dev.faultline.protocols.choreography;
 
 import dev.faultline.protocols.business.Countermeasure;
+import dev.faultline.protocols.business.Plan;
 import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.business.WorkflowConfig;
 import dev.faultline.protocols.client.Waits;
@@ -61,5 +62,13 @@ public record ChoreographyConfig(
         saga.attempts(),
         Waits.fitting(saga.clientRetry(), 30, roundTrip),
         Optional.empty());
+  }
+
+  /** Returns the steps that a redelivered event executes again. */
+  List<Step> repeatableSteps() {
+    Plan plan = new Plan(steps, services);
+    return steps.stream()
+        .filter(step -> !step.hasIdempotencyKey() && plan.waitsForAnotherService(step))
+        .toList();
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.protocols.choreography;
 
 import dev.faultline.node.Context;
-import dev.faultline.protocols.business.Step;
 import dev.faultline.protocols.client.TimerQueue;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
@@ -30,6 +29,7 @@ final class EventSender {
   private final Function<List<Event>, ChoreographyMessage> wrap;
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
   private final TimerQueue<NodeId> timers;
+  private final boolean duplicatesAreHarmless;
 
   private final class Channel {
     /** The unacknowledged events, each with the time of its {@link #deliver} call. */
@@ -55,6 +55,7 @@ final class EventSender {
     this.context = context;
     this.config = config;
     this.wrap = wrap;
+    this.duplicatesAreHarmless = config.repeatableSteps().isEmpty();
     this.timers = new TimerQueue<>(context, name, this::onTimer);
   }
 
@@ -91,8 +92,7 @@ final class EventSender {
   private void onTimer(NodeId to) {
     Channel channel = channel(to);
     long waited = context.nanoTime() - channel.unacknowledged.firstEntry().getValue();
-    if (waited >= channel.timeoutNanos
-        || config.steps().stream().allMatch(Step::hasIdempotencyKey)) {
+    if (waited >= channel.timeoutNanos || duplicatesAreHarmless) {
       retransmit(to, channel);
     } else {
       timers.set(to, Duration.ofNanos(channel.timeoutNanos - waited));

@@ -44,8 +44,8 @@ final class Participant implements Role<ChoreographyMessage> {
   private final ServicePlacement places;
   private final ChoreographyRules rules;
 
-  /** This server's steps that have no idempotency key. */
-  private final List<Step> notIdempotent;
+  /** This server's steps that a redelivered event executes again. */
+  private final List<Step> repeatable;
 
   private final SagaParticipantState service;
   private final ParticipantOutboxLog log;
@@ -89,11 +89,10 @@ final class Participant implements Role<ChoreographyMessage> {
     this.plan = plan;
     this.places = places;
     this.rules = rules;
-    this.notIdempotent =
-        own(plan.steps()).stream().filter(step -> !step.hasIdempotencyKey()).toList();
+    this.repeatable = own(config.repeatableSteps());
     this.service =
         new SagaParticipantState(
-            plan, config.initialBalance(), /* keepsEnded= */ !notIdempotent.isEmpty());
+            plan, config.initialBalance(), /* keepsEnded= */ !repeatable.isEmpty());
     this.log =
         new ParticipantOutboxLog(
             context,
@@ -180,7 +179,7 @@ final class Participant implements Role<ChoreographyMessage> {
    */
   private void repeatSteps(Event event) {
     Txid id = event.id();
-    for (Step step : notIdempotent) {
+    for (Step step : repeatable) {
       if (triggers(event, step) && hasBegun(id, step)) {
         executor.carryOutWithoutKey(id, service.state(id).order().orElseThrow(), step);
       }
