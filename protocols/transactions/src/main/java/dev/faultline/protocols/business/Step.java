@@ -54,8 +54,8 @@ public record Step(
                 + " take effect after its caller gave up, as at an outside payment provider.")
         Optional<Boolean> cancellable,
     @About(
-            "Whether its requests carry an idempotency key; true if omitted. If false, each retry"
-                + " executes the step again.")
+            "Whether its requests carry an idempotency key; true if omitted. If false, each retry or"
+                + " redelivered event executes the step again.")
         Optional<Boolean> idempotencyKey,
     @About(
             "Whether the caller of a step that is not cancellable polls its status until it has"

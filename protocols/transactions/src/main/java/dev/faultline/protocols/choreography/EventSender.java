@@ -29,7 +29,6 @@ final class EventSender {
   private final Function<List<Event>, ChoreographyMessage> wrap;
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
   private final TimerQueue<NodeId> timers;
-  private final boolean duplicatesAreHarmless;
 
   private final class Channel {
     /** The unacknowledged events, each with the time of its {@link #deliver} call. */
@@ -55,7 +54,6 @@ final class EventSender {
     this.context = context;
     this.config = config;
     this.wrap = wrap;
-    this.duplicatesAreHarmless = config.repeatableSteps().isEmpty();
     this.timers = new TimerQueue<>(context, name, this::onTimer);
   }
 
@@ -85,14 +83,11 @@ final class EventSender {
     }
   }
 
-  /**
-   * On a busy channel, the timer outlives the event for which it was set. Retransmitting early is
-   * harmless if all steps are idempotent, but would otherwise repeat steps in a run without faults.
-   */
+  /** On a busy channel, the timer outlives the event for which it was set. */
   private void onTimer(NodeId to) {
     Channel channel = channel(to);
     long waited = context.nanoTime() - channel.unacknowledged.firstEntry().getValue();
-    if (waited >= channel.timeoutNanos || duplicatesAreHarmless) {
+    if (waited >= channel.timeoutNanos) {
       retransmit(to, channel);
     } else {
       timers.set(to, Duration.ofNanos(channel.timeoutNanos - waited));

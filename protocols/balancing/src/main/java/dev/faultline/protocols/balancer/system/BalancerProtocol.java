@@ -62,7 +62,7 @@ public final class BalancerProtocol extends DeclaredProtocol<BalancerConfig>
             "circuit breakers and load shedding"),
         List.of(
             "nginx's and HAProxy's least connections per weight",
-            "connection pools and their limits",
+            "limits and idle timeouts of connection pools",
             "TLS",
             "HTTP/2 streams",
             "service discovery and DNS",
