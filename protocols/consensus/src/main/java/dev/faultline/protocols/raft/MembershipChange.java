@@ -1,6 +1,7 @@
 package dev.faultline.protocols.raft;
 
 import dev.faultline.node.Context;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
 import dev.faultline.protocols.raft.RaftLeaderReads.Read;
 import dev.faultline.protocols.raft.RaftMessage.ChangeMembers;
@@ -14,7 +15,9 @@ import dev.faultline.protocols.raft.TargetMembership.VotersOnly;
 import dev.faultline.protocols.raft.TargetMembership.Voting;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * joint consensus (paper, section 6).
  */
 final class MembershipChange {
+  /**
+   * A change is aborted if a new server is silent for this many election timeouts (dissertation,
+   * section 4.2.1). LogCabin waits for one, which a restart or a short partition would exceed.
+   */
+  static final int MAX_SILENT_TIMEOUTS = 10;
+
   private final Context<RaftMessage> context;
   private final ClusterMembership cluster;
   private final RaftRules rules;
@@ -37,10 +46,14 @@ final class MembershipChange {
   private final RaftLeaderReads reads;
   private final LeadershipTransfer transfer;
   private final long maxRoundNanos;
+  private final Duration maxSilence;
   private final Consumer<Configuration> propose;
   private final Runnable stepDown;
   private final Map<Member, LearnerCatchUpTracker> catchUps = new HashMap<>();
   private @Nullable Pending pending;
+
+  /** The latest refusal for silence. A retry gets it again, and must not restart the change. */
+  private @Nullable OrderRefused aborted;
 
   /**
    * Whether the pending request's base configuration was checked; that happens once per request.
@@ -81,6 +94,7 @@ final class MembershipChange {
     this.reads = reads;
     this.transfer = transfer;
     this.maxRoundNanos = config.electionTimeout().min().toNanos();
+    this.maxSilence = config.electionTimeout().max().multipliedBy(MAX_SILENT_TIMEOUTS);
     this.propose = propose;
     this.stepDown = stepDown;
   }
@@ -88,6 +102,7 @@ final class MembershipChange {
   /** Resets the state at the start of a term as leader. */
   void start() {
     pending = null;
+    aborted = null;
     catchUps.clear();
     probed = null;
     awaitsCommit = true;
@@ -95,6 +110,10 @@ final class MembershipChange {
 
   /** Handles a membership request, which replaces any different pending one. */
   void receive(NodeId operator, ChangeMembers request) {
+    if (aborted != null && aborted.number() == request.number()) {
+      answer(new Pending(operator, request), aborted);
+      return;
+    }
     if (pending == null || !pending.request().equals(request)) {
       pending = new Pending(operator, request);
       basisChecked = false;
@@ -184,14 +203,29 @@ final class MembershipChange {
         learners.stream()
             .filter(learner -> catchUpState(learner) == LearnerCatchUpTracker.State.TOO_SLOW)
             .findFirst();
+    Optional<NodeId> silent =
+        learners.stream().map(Member::server).filter(this::isSilent).findFirst();
     if (tooSlow.isPresent()) {
       refuse(wanted, tooSlow.get().server() + " does not keep up with the log");
+    } else if (silent.isPresent()) {
+      abort(wanted, silent.get());
     } else if (learners.stream().allMatch(this::mayLetVote)) {
       proposeIfReachable(
           wanted.request().goal() instanceof VotersOnly
               ? towards(members, current)
               : current.promoting(learners.get(0)));
     }
+  }
+
+  private boolean isSilent(NodeId learner) {
+    return replication.silence(learner).compareTo(maxSilence) >= 0;
+  }
+
+  private void abort(Pending wanted, NodeId learner) {
+    context.report(new AddGivenUp(learner));
+    String why = learner + " did not answer the leader for " + Durations.format(maxSilence);
+    aborted = new OrderRefused(wanted.request().number(), why + " and remains a learner");
+    answer(wanted, aborted);
   }
 
   private boolean mayLetVote(Member learner) {
@@ -217,12 +251,15 @@ final class MembershipChange {
   }
 
   private LearnerCatchUpTracker.State catchUpState(Member learner) {
-    LearnerCatchUpTracker catchUp =
-        catchUps.computeIfAbsent(
-            learner,
-            key -> new LearnerCatchUpTracker(maxRoundNanos, log.lastIndex(), context.nanoTime()));
+    LearnerCatchUpTracker catchUp = catchUps.computeIfAbsent(learner, this::startCatchUp);
     return catchUp.reached(
         replication.matchIndex(learner.server()), log.lastIndex(), context.nanoTime());
+  }
+
+  /** Earlier silence does not count, because the learner may have just come back. */
+  private LearnerCatchUpTracker startCatchUp(Member learner) {
+    replication.resetSilence(learner.server());
+    return new LearnerCatchUpTracker(maxRoundNanos, log.lastIndex(), context.nanoTime());
   }
 
   private void remove(NodeId server, Pending wanted, Configuration current) {

@@ -52,6 +52,7 @@ final class Progress {
   private long matchIndex;
   private long round;
   private boolean recentActive;
+  private long unansweredHeartbeats;
 
   /** Starts with the optimistic guess that the follower has the whole log (section 5.3). */
   Progress(Member member, long lastIndex, long joinedInRound, int pipeline) {
@@ -147,6 +148,20 @@ final class Progress {
   void answered(long answeredRound) {
     round = Math.max(round, answeredRound);
     recentActive = true;
+    unansweredHeartbeats = 0;
+  }
+
+  void sentHeartbeat() {
+    unansweredHeartbeats++;
+  }
+
+  void clearUnansweredHeartbeats() {
+    unansweredHeartbeats = 0;
+  }
+
+  /** Returns the number of heartbeats that were sent since the follower's last response. */
+  long unansweredHeartbeats() {
+    return unansweredHeartbeats;
   }
 
   /** Returns whether the follower has responded since {@link #clearRecentActive}. */

@@ -6,6 +6,7 @@ import dev.faultline.order.Administrator;
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
 import dev.faultline.protocols.consensus.common.LeaderDiscovery;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskElsewhere;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
@@ -19,9 +20,11 @@ import dev.faultline.protocols.raft.RaftMessage.OrderRefused;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
 import dev.faultline.protocols.raft.RaftMessage.TransferLead;
 import dev.faultline.protocols.replicated.Configuration;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -31,12 +34,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The admin client of Raft. It fetches the membership from the leader and the disk IDs from joining
- * servers, then retries the change at the leader until it is done or refused.
+ * servers, then retries the change at the leader until it is done or refused. It refuses a command
+ * itself if a joining server stays silent (dissertation, section 4.2.1).
  */
 public final class RaftAdministrator implements Administrator<RaftMessage> {
   private final Context<RaftMessage> context;
   private final Duration timeout;
   private final Timer retry;
+
+  /** As long as a leader waits for a new server, or longer if retries are rare. */
+  private final Duration maxSilence;
 
   private final LeaderDiscovery leader;
 
@@ -47,6 +54,10 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   private NodeId roundRobin;
 
   private long number;
+
+  /** When the current request was first sent, in nanoseconds. */
+  private long askedAt;
+
   private @Nullable PendingCommand pending;
   private @Nullable FromOperator request;
 
@@ -75,6 +86,9 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     this.leader = new LeaderDiscovery(initialMembers);
     this.roundRobin = leader.target();
     this.timeout = config.clientRetry();
+    this.maxSilence =
+        Collections.max(List.of(config.electionTimeout().max(), timeout))
+            .multipliedBy(MembershipChange.MAX_SILENT_TIMEOUTS);
     this.retry = context.timer("retry", this::retry);
   }
 
@@ -96,6 +110,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
 
   private void askNext(PendingCommand command) {
     number++;
+    askedAt = context.nanoTime();
     request = nextRequest(command);
     leader.startAttempt();
     send(command, request);
@@ -120,7 +135,16 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   }
 
   private void retry() {
-    if (pending != null && request != null) {
+    if (pending == null || request == null) {
+      return;
+    }
+    Duration waited = Duration.ofNanos(context.nanoTime() - askedAt);
+    if (request instanceof AskDisk && waited.compareTo(maxSilence) >= 0) {
+      NodeId silent = pending.toIdentify.element();
+      context.report(new AddGivenUp(silent));
+      String why = silent + " did not answer for " + Durations.format(maxSilence);
+      finish(pending, new OrderOutcome.Refused(why));
+    } else {
       leader.retryAfter(roundRobin);
       roundRobin = leader.target();
       send(pending, request);

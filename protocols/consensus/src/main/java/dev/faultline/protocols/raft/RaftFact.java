@@ -184,6 +184,14 @@ public sealed interface RaftFact extends Fact {
     }
   }
 
+  /** The admin client or a leader aborted a membership change, because a new server is silent. */
+  record AddGivenUp(NodeId server) implements RaftFact {
+    @Override
+    public String describe() {
+      return "gave up adding " + server + ", which does not answer";
+    }
+  }
+
   /** A server learned that it has been removed from the cluster. */
   record Removed(long index) implements RaftFact {
     @Override

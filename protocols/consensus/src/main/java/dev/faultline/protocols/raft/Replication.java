@@ -140,6 +140,24 @@ final class Replication implements LeaderReads.Leadership {
     return follower == null ? 0 : follower.matchIndex();
   }
 
+  /**
+   * Returns the time from a follower's first unanswered heartbeat to its latest. It counts
+   * heartbeats, so that a pause of this leader is not held against the follower.
+   */
+  Duration silence(NodeId server) {
+    Progress follower = followers.get(server);
+    long heartbeats = follower == null ? 0 : follower.unansweredHeartbeats();
+    return interval.multipliedBy(Math.max(0, heartbeats - 1));
+  }
+
+  /** Measures a follower's {@link #silence} from now on. */
+  void resetSilence(NodeId server) {
+    Progress follower = followers.get(server);
+    if (follower != null) {
+      follower.clearUnansweredHeartbeats();
+    }
+  }
+
   /** Sends new entries to every follower that can take more. */
   void sendNewEntries() {
     sentIndex = log.lastIndex();
@@ -296,6 +314,7 @@ final class Replication implements LeaderReads.Leadership {
       beginRound();
     }
     for (Progress follower : followers.all()) {
+      follower.sentHeartbeat();
       resend(follower);
     }
     heartbeat.restart(interval);

@@ -8,6 +8,7 @@ import static dev.faultline.protocols.raft.OneServer.SESSION;
 import static dev.faultline.protocols.raft.OneServer.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftFact.CaughtUp;
 import dev.faultline.protocols.raft.RaftFact.Configured;
 import dev.faultline.protocols.raft.RaftFact.Matched;
@@ -41,6 +42,14 @@ import org.junit.jupiter.api.Test;
 class MembershipChangeTest {
   private static final Configuration THREE = voters(1, 2, 3);
   private static final Member FOURTH = new Member(N4, 7);
+  private static final long SILENT_HEARTBEATS =
+      RaftConfig.DEFAULT
+          .electionTimeout()
+          .max()
+          .multipliedBy(10)
+          .dividedBy(RaftConfig.DEFAULT.heartbeat());
+  private static final OrderRefused N4_IS_SILENT =
+      new OrderRefused(1, "n4 did not answer the leader for 3s and remains a learner");
   private final OneServer leader = new OneServer(RaftConfig.DEFAULT, THREE).lead("n2", "n3");
 
   private void ask(long number, TargetMembership goal, long basis) {
@@ -122,6 +131,86 @@ class MembershipChangeTest {
     }
 
     assertThat(answers).containsExactly(new OrderRefused(1, "n4 does not keep up with the log"));
+  }
+
+  /** Lets heartbeats pass that only these followers answer, and returns what the admin is told. */
+  private List<RaftMessage> heartbeats(long count, String... answering) {
+    List<RaftMessage> answers = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      leader.context().pass(RaftConfig.DEFAULT.heartbeat());
+      leader.fire("heartbeat");
+      for (String follower : answering) {
+        leader.acknowledge(follower);
+        answers.addAll(leader.takeSentTo("admin"));
+      }
+    }
+    return answers;
+  }
+
+  private void beginToAddN4() {
+    ask(1, new TargetMembership.Voting(FOURTH), 0);
+    leader.acknowledge("n2");
+  }
+
+  @Test
+  void aLearnerThatIsSilentForTenElectionTimeoutsIsRefused() {
+    beginToAddN4();
+
+    assertThat(heartbeats(SILENT_HEARTBEATS, "n2")).isEmpty();
+    assertThat(heartbeats(2, "n2")).containsExactly(N4_IS_SILENT);
+    assertThat(leader.facts(AddGivenUp.class)).containsExactly(new AddGivenUp(N4));
+  }
+
+  @Test
+  void aRetryOfAnAbortedChangeIsRefusedAgain() {
+    beginToAddN4();
+    heartbeats(SILENT_HEARTBEATS + 2, "n2");
+
+    ask(1, new TargetMembership.Voting(FOURTH), 0);
+
+    assertThat(heartbeats(5, "n2", "n4")).containsExactly(N4_IS_SILENT);
+    assertThat(configurations()).containsExactly(THREE.withLearners(List.of(FOURTH)));
+  }
+
+  @Test
+  void aNewRequestGivesASilentLearnerTheWholeTimeAgain() {
+    beginToAddN4();
+    heartbeats(SILENT_HEARTBEATS + 2, "n2");
+
+    ask(2, new TargetMembership.Voting(FOURTH), leader.view().lastIndex());
+
+    assertThat(heartbeats(SILENT_HEARTBEATS - 1, "n2")).isEmpty();
+    assertThat(heartbeats(5, "n2", "n4")).containsExactly(new OrderDone(2));
+  }
+
+  @Test
+  void aLearnerThatAnswersWithoutProgressIsNotSilent() {
+    beginToAddN4();
+
+    for (int i = 0; i < 3; i++) {
+      assertThat(heartbeats(SILENT_HEARTBEATS - 1, "n2")).isEmpty();
+      leader.receive("n4", new AppendRejected(1, 1, 0, 1, 1));
+    }
+
+    assertThat(heartbeats(5, "n2", "n4")).containsExactly(new OrderDone(1));
+  }
+
+  @Test
+  void aPauseOfTheLeaderIsNotTheSilenceOfALearner() {
+    beginToAddN4();
+
+    leader.context().pass(Duration.ofMinutes(1));
+
+    assertThat(heartbeats(5, "n2", "n4")).containsExactly(new OrderDone(1));
+  }
+
+  @Test
+  void aLearnerThatFallsSilentAfterItHasCaughtUpIsRefused() {
+    beginToAddN4();
+    leader.acknowledge("n4");
+
+    // With n3 down, the four voters would have no majority without n4.
+    assertThat(heartbeats(SILENT_HEARTBEATS + 2, "n2")).containsExactly(N4_IS_SILENT);
   }
 
   private void removeN3() {

@@ -215,6 +215,39 @@ class MembershipStoryTest {
   }
 
   @Test
+  @DisplayName("a dead server is not added, and the next command goes on (4.2.1)")
+  void givesUpDeadServer() {
+    RaftStory story = RaftStory.of(3).spares(2).electionOrder("n1").begin().runUntil(300);
+    story.crash("n4").order(9_000, ADD, "n4").order(9_000, ADD, "n5").runFor(4_000);
+
+    assertThat(story.labels()).contains("add n4: refused: n4 did not answer for 3s", "add n5");
+    assertThat(configurations(story, "n1")).endsWith("members n1 n2 n3 n5");
+  }
+
+  @Test
+  @DisplayName("a server that dies while it catches up gets no vote, and the next command goes on")
+  void givesUpDeadLearner() {
+    RaftStory story = RaftStory.of(1).spares(2).electionOrder("n1").begin().runUntil(300);
+    story.order(9_000, ADD, "n2").order(9_000, ADD, "n3").await("n1", Configured.class);
+    story.crash("n2").runFor(4_000);
+
+    assertThat(story.labels())
+        .contains(
+            "add n2: refused: n2 did not answer the leader for 1s and remains a learner", "add n3");
+    assertThat(configurations(story, "n1")).endsWith("members n1 n3, learning n2");
+    assertThat(story.violated()).isEmpty();
+  }
+
+  @Test
+  @DisplayName("a new server that is cut off for a few election timeouts is added")
+  void waitsForPartition() {
+    RaftStory story = RaftStory.of(3).spares(1).electionOrder("n1").begin().runUntil(300);
+    story.cut(800, "n4", "n1 n2 n3").order(9_000, ADD, "n4").runFor(2_000);
+
+    assertThat(configurations(story, "n1")).endsWith("members n1 n2 n3 n4");
+  }
+
+  @Test
   @DisplayName("orders that make no sense are refused")
   void refuses() {
     RaftStory story = RaftStory.of(1).spares(1).electionOrder("n1").begin().runUntil(300);

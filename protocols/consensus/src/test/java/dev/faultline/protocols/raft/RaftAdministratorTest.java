@@ -10,6 +10,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.faultline.order.Order;
 import dev.faultline.order.OrderOutcome;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftMessage.AskDisk;
 import dev.faultline.protocols.raft.RaftMessage.AskMembers;
 import dev.faultline.protocols.raft.RaftMessage.ChangeMembers;
@@ -24,6 +25,7 @@ import dev.faultline.protocols.replicated.Member;
 import dev.faultline.testkit.FakeContext;
 import dev.faultline.testkit.FakeContext.Sent;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The admin client, against servers that the test plays. */
 class RaftAdministratorTest {
+  private static final Duration MAX_SILENCE =
+      RaftConfig.DEFAULT.electionTimeout().max().multipliedBy(10);
   private static final Configuration MEMBERS =
       voters(1, 2).withLearners(List.of(Member.initial(N3)));
   private final FakeContext<RaftMessage> context = new FakeContext<>("admin");
@@ -123,6 +127,58 @@ class RaftAdministratorTest {
         .map(Sent::message)
         .endsWith(new AskMembers(3, false), new ChangeMembers(4, new TargetMembership.Gone(N2), 6));
     assertThat(outcomes).containsExactly(new OrderOutcome.Refused("why"));
+  }
+
+  static List<Order> commandsThatAddN4() {
+    return List.of(
+        new Order.Add(N4, false),
+        new Order.Add(N4, true),
+        new Order.Replace(N2, N4),
+        new Order.Members(List.of(N1, N4)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("commandsThatAddN4")
+  void aNewServerThatIsSilentForTenElectionTimeoutsIsRefused(Order order) {
+    admin.carryOut(order, outcomes::add);
+    context.runFor(MAX_SILENCE.multipliedBy(2));
+    admin.receive(N1, new MembersAre(1, MEMBERS, 5));
+    context.runFor(MAX_SILENCE.minusMillis(1));
+    assertThat(outcomes).as("the search for a leader does not count").isEmpty();
+
+    context.runFor(RaftConfig.DEFAULT.clientRetry());
+
+    assertThat(outcomes).containsExactly(new OrderOutcome.Refused("n4 did not answer for 3s"));
+    assertThat(context.facts()).containsExactly(new AddGivenUp(N4));
+    assertThat(context.timer("retry").isRunning()).isFalse();
+  }
+
+  @Test
+  void eachNewServerHasTheWholeTimeToAnswer() {
+    admin.carryOut(new Order.Members(List.of(N3, N4)), outcomes::add);
+    admin.receive(N1, new MembersAre(1, voters(1, 2), 5));
+    context.runFor(MAX_SILENCE.minusMillis(1));
+    admin.receive(N3, new DiskIs(2, 6));
+    context.runFor(MAX_SILENCE.minusMillis(1));
+    admin.receive(N4, new DiskIs(3, 7));
+    admin.receive(N1, new OrderDone(4));
+
+    assertThat(outcomes).containsExactly(new OrderOutcome.Done());
+  }
+
+  @Test
+  void aNewServerIsAskedTenTimesEvenIfRetriesAreRare() {
+    FakeContext<RaftMessage> own = new FakeContext<>("admin");
+    RaftConfig config =
+        new RaftConfig(
+            RaftConfig.DEFAULT.electionTimeout(), RaftConfig.DEFAULT.heartbeat(), 1, MAX_SILENCE);
+    RaftAdministrator patient = new RaftAdministrator(own, List.of(N1), config);
+    patient.carryOut(new Order.Add(N4, false), outcomes::add);
+    patient.receive(N1, new MembersAre(1, MEMBERS, 5));
+
+    own.runFor(MAX_SILENCE.multipliedBy(20));
+
+    assertThat(own.takeSent()).filteredOn(sent -> sent.to().equals("n4")).hasSize(10);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.faultline.protocols.raft.RaftDiagnosticFact.LeftUnanswered;
 import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadByLateLease;
 import dev.faultline.protocols.raft.RaftDiagnosticFact.ReadsBegan;
 import dev.faultline.protocols.raft.RaftFact.Acknowledged;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftFact.Appended;
 import dev.faultline.protocols.raft.RaftFact.Applied;
 import dev.faultline.protocols.raft.RaftFact.BecameCandidate;
@@ -74,6 +75,7 @@ class RaftFactTest {
         arguments(new Configured(5, MEMBERS), "members n1 n2$"),
         arguments(new ConfigurationCommitted(5, MEMBERS), "committed members n1 n2$"),
         arguments(new CaughtUp(3, N2), "term 3.*n2"),
+        arguments(new AddGivenUp(N2), "gave up.*n2"),
         arguments(new Removed(5), "entry 5"),
         arguments(new Matched(3, N2, 5), "term 3.*n2.*entry 5"),
         arguments(new Committed(5, 2, 3, false), "entry 5 of term 2 in term 3"),

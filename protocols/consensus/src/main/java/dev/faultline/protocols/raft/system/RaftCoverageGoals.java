@@ -3,6 +3,7 @@ package dev.faultline.protocols.raft.system;
 import dev.faultline.check.FactCoverageGoal;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.raft.RaftConfig;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.ConfigurationCommitted;
 import dev.faultline.protocols.raft.RaftFact.ReadByLease;
@@ -42,6 +43,7 @@ final class RaftCoverageGoals {
         new FactCoverageGoal<>(
             "raft/log-recovered", false, Recovered.class, fact -> fact.lastIndex() > 0),
         new FactCoverageGoal<>("raft/members-changed", ConfigurationCommitted.class),
+        new FactCoverageGoal<>("raft/add-given-up", AddGivenUp.class),
         new FactCoverageGoal<>("raft/transfer-started", TransferStarted.class));
   }
 }

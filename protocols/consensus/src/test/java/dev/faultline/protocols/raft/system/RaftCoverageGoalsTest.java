@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.check.Sometimes;
 import dev.faultline.protocols.raft.RaftConfig;
 import dev.faultline.protocols.raft.RaftFact;
+import dev.faultline.protocols.raft.RaftFact.AddGivenUp;
 import dev.faultline.protocols.raft.RaftFact.BecameLeader;
 import dev.faultline.protocols.raft.RaftFact.ConfigurationCommitted;
 import dev.faultline.protocols.raft.RaftFact.ReadByLease;
@@ -50,6 +51,11 @@ class RaftCoverageGoalsTest {
   @Test
   void removedEntriesAreSeen() {
     assertThat(seen(new Truncated(4))).containsExactly("raft/entries-removed");
+  }
+
+  @Test
+  void anAbortedAdditionIsSeen() {
+    assertThat(seen(new AddGivenUp(NodeId.of("n4")))).containsExactly("raft/add-given-up");
   }
 
   @Test
