@@ -159,7 +159,7 @@ public final class MultiPaxosNode implements LogServer<MultiPaxosMessage> {
     transfer = new LeadershipTransfer(context, config, replication);
     reconfiguration =
         new Reconfiguration(
-            context, rules, storage, state, configurations, replication, leader, transfer);
+            context, config, rules, storage, state, configurations, replication, leader, transfer);
   }
 
   @Override

@@ -13,9 +13,13 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Refused;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.WhichDisk;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
+import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * at another leader.
  */
 final class Reconfiguration {
+  /** A command is refused if a joining server is silent for this many timeouts, as in Raft. */
+  private static final int MAX_SILENT_TIMEOUTS = 10;
+
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
@@ -39,9 +46,19 @@ final class Reconfiguration {
   private final SortedMap<NodeId, Long> disks = new TreeMap<>();
   private @Nullable NodeId operator;
   private @Nullable Ask pending;
+  private long pendingSince;
+
+  private final Duration maxSilence;
+
+  /** When each joining server was first asked without answering. */
+  private final SortedMap<NodeId, Long> unanswered = new TreeMap<>();
+
+  /** The latest refusal for silence. A retry gets it again, and must not restart the command. */
+  private @Nullable Refused aborted;
 
   Reconfiguration(
       Context<MultiPaxosMessage> context,
+      MultiPaxosConfig config,
       MultiPaxosRules rules,
       Storage storage,
       ServerState state,
@@ -50,6 +67,9 @@ final class Reconfiguration {
       Leader leader,
       LeadershipTransfer leadershipTransfer) {
     this.context = context;
+    this.maxSilence =
+        Collections.max(List.of(config.electionTimeout().max(), config.clientRetry()))
+            .multipliedBy(MAX_SILENT_TIMEOUTS);
     this.rules = rules;
     this.storage = storage;
     this.state = state;
@@ -60,23 +80,65 @@ final class Reconfiguration {
   }
 
   void receive(NodeId from, Ask ask) {
+    if (aborted != null && aborted.number() == ask.number()) {
+      context.send(from, aborted);
+      return;
+    }
     if (pending == null || pending.number() != ask.number()) {
       dropCommand();
+      pendingSince = context.nanoTime();
       disks.put(state.self(), storage.disk());
     }
     operator = from;
     pending = ask;
-    joiningServers(ask.order()).stream()
-        .filter(server -> !disks.containsKey(server))
-        .forEach(server -> context.send(server, new WhichDisk()));
+    askJoiningServers(ask.order());
     proceed();
+    abortIfSilent();
     if (pending != null && ask.order() instanceof Transfer(NodeId to)) {
       leadershipTransfer.ask(from, ask.number(), to);
       dropCommand();
     }
   }
 
+  /** Asks for the missing disk IDs. After a long catch-up, it asks again to test who is alive. */
+  private void askJoiningServers(Order order) {
+    for (NodeId server : joiningServers(order)) {
+      if (!disks.containsKey(server) || (isOverdue(pendingSince) && !server.equals(state.self()))) {
+        unanswered.putIfAbsent(server, context.nanoTime());
+        context.send(server, new WhichDisk());
+      }
+    }
+  }
+
+  /** Refuses the pending command if a joining server is silent, unless it has been proposed. */
+  private void abortIfSilent() {
+    if (pending == null || isChangeInProgress() || isApplied(pending.order())) {
+      return;
+    }
+    for (Map.Entry<NodeId, Long> asked : unanswered.entrySet()) {
+      if (isOverdue(asked.getValue())) {
+        aborted =
+            new Refused(
+                pending.number(),
+                asked.getKey() + " did not answer for " + Durations.format(maxSilence));
+        answer(aborted);
+        return;
+      }
+    }
+  }
+
+  private boolean isApplied(Order order) {
+    Configuration current = configurations.newest();
+    return disks.keySet().containsAll(joiningServers(order))
+        && current.equals(wanted(order, current));
+  }
+
+  private boolean isOverdue(long since) {
+    return context.nanoTime() - since >= maxSilence.toNanos();
+  }
+
   void receive(NodeId from, MultiPaxosMessage.DiskIs answer) {
+    unanswered.remove(from);
     disks.put(from, answer.disk());
     proceed();
   }
@@ -84,6 +146,7 @@ final class Reconfiguration {
   void dropCommand() {
     pending = null;
     disks.clear();
+    unanswered.clear();
     replication.stopCatchUp();
   }
 
