@@ -1,0 +1,107 @@
+package dev.faultline.published;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cli.InProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Questions about the core systems whose answers are known from their papers or from real systems.
+ */
+@Tag("system")
+class KnownAnswersTest {
+  private static final String BURST =
+      """
+      duration: 45s
+      system: { protocol: %s, nodes: 3, serviceTime: 8ms, config: { %s } }
+      workload:
+        clients: 8
+        open: unlimited
+        timeout: 2s
+        keys: { count: 4000 }
+        mix: { %s: 100%% }
+        arrivals:
+          curve: [{ at: 0s, rate: 3/s }, { at: 3s, rate: 3/s }, { at: 3s, rate: 280/s }, { at: 4s, rate: 280/s }, { at: 4s, rate: 3/s }]
+      checks: [{ timeToRecover: "< 30s" }]
+      recovery: false
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "multi-paxos"})
+  void aReplicatedLogRecoversFromABurstOnceItsClientsHaveGivenUp(String protocol)
+      throws IOException {
+    assertThat(run(BURST.formatted(protocol, "heartbeat: 100ms, electionTimeout: 1s..2s", "put")))
+        .contains("recovered within");
+  }
+
+  @Test
+  void frequentInquiriesSustainAnOverloadAndTheRunSaysSo() throws IOException {
+    assertThat(run(BURST.formatted("two-phase-commit", "", "update")))
+        .contains("no recovery within", "asked about each every 100ms", "raise inquiry to 1m");
+    assertThat(run(BURST.formatted("two-phase-commit", "inquiry: 1m", "update")))
+        .contains("recovered within")
+        .doesNotContain("raise inquiry");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "multi-paxos"})
+  void aDeadServerDoesNotBlockLaterCommands(String protocol) throws IOException {
+    String yaml =
+        """
+        duration: 12s
+        system: { protocol: %s, nodes: 3, spares: 2 }
+        workload: { clients: 2, rate: 10/s }
+        faults:
+          - { at: 500ms, crash: { target: n5 } }
+          - { at: 1s, add: { target: n5 } }
+          - { at: 2s, add: { target: n4 } }
+        """;
+
+    assertThat(run(yaml.formatted(protocol)))
+        .contains("add n5: refused: n5 did not answer for 3s", "add n4")
+        .doesNotContain("add n4:");
+  }
+
+  @Test
+  void onlyARunWithASoleParticipantNamesOnePhaseCommit() throws IOException {
+    String yaml =
+        """
+        duration: 2s
+        system: { protocol: two-phase-commit, nodes: 3 }
+        workload: { service: txn, clients: 1 }
+        operations: [{ at: 1s, client: c1, update: { read: [], write: [%s], value: v1 } }]
+        """;
+
+    assertThat(run(yaml.formatted("k1"))).contains("1 of 1 commit had one participant");
+    assertThat(run(yaml.formatted("k1, k2"))).doesNotContain("one participant", "not modelled");
+  }
+
+  @Test
+  void onlyUnequalWeightsNameTheDifferenceFromNginx() throws IOException {
+    String yaml =
+        """
+        duration: 2s
+        system: { protocol: balancer, config: { policy: least-requests, weights: { s1: %d } } }
+        workload: { clients: 2, rate: 20/s }
+        """;
+
+    assertThat(run(yaml.formatted(3))).contains("[balancer/weighted-least-requests]");
+    assertThat(run(yaml.formatted(1))).doesNotContain("nginx");
+  }
+
+  private String run(String yaml) throws IOException {
+    Path file = Files.writeString(folder.resolve("question.yaml"), yaml);
+    return InProcess.runConcise("run", file.toString(), "--no-files")
+        .output()
+        .replaceAll("\\s+", " ");
+  }
+}
