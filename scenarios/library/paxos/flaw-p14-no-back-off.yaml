@@ -5,6 +5,8 @@ seed: 1
 duration: 5s
 system: { protocol: paxos, nodes: 3, flaw: P14, config: { proposers: [n1, n2] } }
 network: { latency: 100us }
+# A proposer stops once its clients have given up, so they must wait beyond the end of the run.
+workload: { timeout: 10s }
 operations:
   # The second proposer begins between the first one's promises and its request to accept, and so it goes on.
   - { at: 1s, client: c1, propose: { key: k1, value: a } }
