@@ -1,5 +1,6 @@
 package dev.faultline.node;
 
+import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public final class OperationScope {
 
   private final RetrySuppressor suppressor;
   private State state = State.OPEN;
-  private @Nullable Node<?> client;
+  private @Nullable NodeId session;
 
   /** The timers whose retries were discarded, which wait for the client's next operation. */
   private List<NodeTimer> suspended = List.of();
@@ -32,12 +33,12 @@ public final class OperationScope {
   }
 
   /**
-   * Begins the operation on a client, for the rest of the running handler. That ends the client's
+   * Begins the operation on a session, for the rest of the running handler. That ends the session's
    * abandoned operation.
    */
-  public void enter(Node<?> invoked) {
+  public void enter(NodeId invoked) {
     suppressor.closeAbandoned(invoked);
-    client = invoked;
+    session = invoked;
     suppressor.enter(this);
     if (state == State.ABANDONED) { // It timed out while the machine was paused.
       suppressor.addAbandoned(invoked, this);
@@ -47,8 +48,8 @@ public final class OperationScope {
   /** Stops the retries until the client's next operation. */
   public void abandon() {
     state = State.ABANDONED;
-    if (client != null) {
-      suppressor.addAbandoned(client, this);
+    if (session != null) {
+      suppressor.addAbandoned(session, this);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.faultline.node;
 
+import dev.faultline.values.NodeId;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RetrySuppressor {
   /** The abandoned operation of each session that has not begun another; never iterated. */
-  private final IdentityHashMap<Node<?>, OperationScope> abandoned = new IdentityHashMap<>();
+  private final Map<NodeId, OperationScope> abandoned = new HashMap<>();
 
   /** What the running handler has sent, while it is unknown whether that handler is a retry. */
   private final List<Runnable> heldSends = new ArrayList<>();
@@ -25,12 +27,12 @@ final class RetrySuppressor {
     current = operation;
   }
 
-  void addAbandoned(Node<?> client, OperationScope operation) {
-    abandoned.put(client, operation);
+  void addAbandoned(NodeId session, OperationScope operation) {
+    abandoned.put(session, operation);
   }
 
-  void closeAbandoned(Node<?> client) {
-    OperationScope previous = abandoned.isEmpty() ? null : abandoned.remove(client);
+  void closeAbandoned(NodeId session) {
+    OperationScope previous = abandoned.isEmpty() ? null : abandoned.remove(session);
     if (previous != null) {
       previous.close();
     }

@@ -140,7 +140,7 @@ final class ClientDriver {
       if (machine.program() instanceof SessionPool<?> pool) {
         pool.invoke(invocation, this);
       } else if (machine.program() instanceof Client<?, ?, ?> client) {
-        invocation.passTo((Client<?, Object, Object>) client, this);
+        invocation.passTo(machine.id(), (Client<?, Object, Object>) client, this);
       }
     }
 

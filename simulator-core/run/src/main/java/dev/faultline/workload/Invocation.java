@@ -4,6 +4,7 @@ import dev.faultline.history.Outcome;
 import dev.faultline.node.OperationScope;
 import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.ClassValues;
+import dev.faultline.values.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,9 @@ record Invocation(
     }
   }
 
-  void passTo(Client<?, Object, Object> client, Consumer<Outcome<Object>> done) {
+  void passTo(NodeId session, Client<?, Object, Object> client, Consumer<Outcome<Object>> done) {
     if (scope != null && !TAKES_TIMEOUT.get(client.getClass())) {
-      scope.enter(client);
+      scope.enter(session);
     }
     client.invoke(operation, timeoutNanos, labels, done);
   }

@@ -63,6 +63,7 @@ public final class SessionPool<M>
   }
 
   private static final class Session<M> {
+    private final NodeId name;
     private final Client<M, Object, Object> client;
 
     /** The virtual deadline of this session's open operation; in the past if it is idle. */
@@ -70,13 +71,15 @@ public final class SessionPool<M>
 
     private long invocations;
 
-    Session(Client<M, Object, Object> client) {
+    Session(NodeId name, Client<M, Object, Object> client) {
+      this.name = name;
       this.client = client;
     }
 
     void invoke(Invocation operation, Consumer<Outcome<Object>> done) {
       long invocation = ++invocations;
       operation.passTo(
+          name,
           client,
           outcome -> {
             if (invocation == invocations) {
@@ -118,7 +121,7 @@ public final class SessionPool<M>
 
   @SuppressWarnings("unchecked") // The workload draws the operations of the client's service.
   private Session<M> add(Context<M> own) {
-    Session<M> session = new Session<>((Client<M, Object, Object>) programs.apply(own));
+    Session<M> session = new Session<>(own.self(), (Client<M, Object, Object>) programs.apply(own));
     sessions.add(session);
     byName.put(own.self(), session);
     return session;

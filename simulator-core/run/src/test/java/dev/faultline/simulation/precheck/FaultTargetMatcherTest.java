@@ -1,7 +1,5 @@
 package dev.faultline.simulation.precheck;
 
-import dev.faultline.simulation.Tier;
-import dev.faultline.simulation.RunSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.fault.Effect;
@@ -13,6 +11,8 @@ import dev.faultline.network.Domains;
 import dev.faultline.network.Geography;
 import dev.faultline.network.LinkSettings;
 import dev.faultline.network.NetworkSettings;
+import dev.faultline.simulation.RunSettings;
+import dev.faultline.simulation.Tier;
 import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.Optional;

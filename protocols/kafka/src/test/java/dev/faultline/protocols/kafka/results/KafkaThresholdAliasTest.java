@@ -154,7 +154,8 @@ class KafkaThresholdAliasTest {
             FaultObservations.NONE,
             new TreeMap<>(),
             false,
-            LedgerContext.none(), false,
+            LedgerContext.none(),
+            false,
             TypeCounts.NONE,
             figures.map(each ->
                 new MetricCollectorGroup(List.of(new Finished(each))).measure(seconds * SECOND)));
