@@ -31,7 +31,12 @@ set FAULTLINE_ARCHIVE=-XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=%LOCAL
 
 :start
 rem A JVM that does not start ends with 1, the code of a violation.
-if defined FAULTLINE_JAVA_OPTS "%FAULTLINE_JAVA%" %FAULTLINE_JAVA_OPTS% -version >nul 2>&1 || goto refused
+if not defined FAULTLINE_JAVA_OPTS goto run
+rem An agent or a debugger may start only once.
+set FAULTLINE_JAVA_OPTS | findstr "agent Xrun" >nul && goto run
+"%FAULTLINE_JAVA%" %FAULTLINE_JAVA_OPTS% -version >nul 2>&1 || goto refused
+
+:run
 "%FAULTLINE_JAVA%" %FAULTLINE_COLLECTOR% %FAULTLINE_COMPILER% -XX:-UsePerfData -Xlog:disable %FAULTLINE_ARCHIVE% ^
   --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true -Dslf4j.internal.verbosity=ERROR %FAULTLINE_JAVA_OPTS% ^
   "-Dfaultline.library=%FAULTLINE_HOME%\library" "-Dfaultline.command=faultline" ^

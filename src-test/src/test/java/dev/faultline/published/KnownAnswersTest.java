@@ -71,6 +71,24 @@ class KnownAnswersTest {
         .doesNotContain("add n4:");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "multi-paxos"})
+  void aMemberThatIsDownDoesNotPreventAChange(String protocol) throws IOException {
+    String yaml =
+        """
+        duration: 10s
+        system: { protocol: %s, nodes: 3, spares: 2 }
+        workload: { clients: 1, rate: 10/s }
+        faults:
+          - { at: 500ms, crash: { target: n2 } }
+          - { at: 2s, members: { target: [n1, n2, n3, n4, n5] } }
+        """;
+
+    assertThat(run(yaml.formatted(protocol)))
+        .startsWith("PASS")
+        .doesNotContain("refused", "given up");
+  }
+
   @Test
   void onlyARunWithASoleParticipantNamesOnePhaseCommit() throws IOException {
     String yaml =

@@ -134,14 +134,9 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   }
 
   private void transmit(NodeId to, Object message) {
-    if (retries != null && retries.holdsSends()) {
-      retries.hold(() -> transmitNow(to, message));
-    } else {
-      transmitNow(to, message);
+    if (retries != null && retries.discards(machine.id(), message)) {
+      return;
     }
-  }
-
-  private void transmitNow(NodeId to, Object message) {
     announce(machine.id(), to, message);
     world.network().send(machine, to, message);
   }
@@ -149,14 +144,9 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
   /** Sends a message on behalf of an additional session. */
   void sendAs(NodeId session, NodeId to, M message) {
     requireSendable(to, message);
-    if (retries != null && retries.holdsSends()) {
-      retries.hold(() -> transmitAs(session, to, message));
-    } else {
-      transmitAs(session, to, message);
+    if (retries != null && retries.discards(session, message)) {
+      return;
     }
-  }
-
-  private void transmitAs(NodeId session, NodeId to, M message) {
     announce(session, to, message);
     world.network().sendAs(machine, session, to, message);
   }
@@ -224,7 +214,7 @@ final class NodeIncarnationContext<M> implements Context<M>, Prefetchable {
     deferred.add(action);
   }
 
-  /** Runs what the handler has deferred, and releases what it has sent. */
+  /** Runs what the handler has deferred. */
   void finishHandler() {
     if (deferred != null) {
       for (Runnable next = deferred.poll(); next != null; next = deferred.poll()) {

@@ -35,8 +35,8 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   private long queuedSequence;
   private @Nullable Event fired;
 
-  /** The operation of a client that started this timer; null on other nodes. */
-  private @Nullable OperationScope operation;
+  /** Whether it belongs to no operation of its client; see {@link RetrySuppressor}. */
+  private boolean isBackground;
 
   /** Whether it does not fire although it is running; see {@link OperationScope}. */
   private boolean isSuspended;
@@ -64,7 +64,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     incarnation.requireAlive();
     RetrySuppressor retries = incarnation.retries();
     if (retries != null) {
-      operation = retries.restarted(operation);
+      isBackground |= retries.isStarting();
       isSuspended = false;
     }
     running = true;
@@ -97,8 +97,12 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     }
   }
 
-  @Nullable OperationScope operation() {
-    return operation;
+  void markAsBackground() {
+    isBackground = true;
+  }
+
+  boolean isBackground() {
+    return isBackground;
   }
 
   private void arm() {

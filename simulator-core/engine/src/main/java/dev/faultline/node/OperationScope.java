@@ -1,79 +1,76 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work that a client does for one operation, which stops when the operation is abandoned. It
- * consists of the timers that the client starts when the operation is invoked, and those that their
- * handlers start.
- *
- * <p>A handler that restarts such a timer of an abandoned operation is a retry, so what it sends is
- * discarded. To the protocol that is a lost message. Handlers that restart none, such as those that
- * release a lock or expire a lease, run as usual.
+ * What a client has sent for one operation. Once the operation is abandoned, a message that equals
+ * one of these is a retry, and is discarded. Any other message is sent: it may release a lock, or
+ * be the late write of a paused client that a checker must see.
  */
 public final class OperationScope {
-  private enum State {
-    OPEN,
-    ABANDONED,
-    CLOSED
-  }
-
   private final RetrySuppressor suppressor;
-  private State state = State.OPEN;
   private @Nullable NodeId session;
+  private boolean isAbandoned;
 
-  /** The timers whose retries were discarded, which wait for the client's next operation. */
-  private List<NodeTimer> suspended = List.of();
+  /**
+   * What the invocation and timers have sent. Lists, because only abandoned operations search them.
+   */
+  private final List<Object> requests = new ArrayList<>(1);
+
+  /**
+   * What handlers of messages have sent. These may be answers, so only a timer's copy is a retry.
+   */
+  private final List<Object> reactions = new ArrayList<>(0);
+
+  /** The timers whose retries were discarded, which wait for the end of the operation. */
+  private final List<NodeTimer> suspended = new ArrayList<>(0);
 
   OperationScope(RetrySuppressor suppressor) {
     this.suppressor = suppressor;
   }
 
-  /**
-   * Begins the operation on a session, for the rest of the running handler. That ends the session's
-   * abandoned operation.
-   */
+  /** Announces that the running handler starts a new session for this operation. */
+  public void startSession() {
+    suppressor.begin(RetrySuppressor.Handler.START);
+  }
+
+  /** Begins the operation on a session, which ends the session's previous operation. */
   public void enter(NodeId invoked) {
-    suppressor.closeAbandoned(invoked);
     session = invoked;
-    suppressor.enter(this);
-    if (state == State.ABANDONED) { // It timed out while the machine was paused.
-      suppressor.addAbandoned(invoked, this);
-    }
+    suppressor.enter(invoked, this);
   }
 
-  /** Stops the retries until the client's next operation. */
+  /** Stops the retries until the session's next operation. */
   public void abandon() {
-    state = State.ABANDONED;
-    if (session != null) {
-      suppressor.addAbandoned(session, this);
-    }
+    isAbandoned = true;
   }
 
-  /**
-   * Ends the operation. Its timers may have further purposes, such as heartbeats, so they run
-   * again.
-   */
+  /** Ends the operation. Its timers may have further purposes, so they run again. */
   public void close() {
-    state = State.CLOSED;
+    if (session != null) {
+      suppressor.leave(session, this);
+    }
     suspended.forEach(NodeTimer::resume);
   }
 
-  boolean isAbandoned() {
-    return state == State.ABANDONED;
-  }
-
-  boolean isClosed() {
-    return state == State.CLOSED;
+  /** Notes a message of the operation, and returns whether it must be discarded. */
+  boolean discards(Object message, RetrySuppressor.Handler handler) {
+    // An operation can time out before it is invoked, if its machine is paused.
+    if (!isAbandoned || handler == RetrySuppressor.Handler.INVOCATION) {
+      (handler == RetrySuppressor.Handler.OTHER ? reactions : requests).add(message);
+      return false;
+    }
+    return requests.contains(message)
+        || (handler == RetrySuppressor.Handler.TIMER && reactions.contains(message));
   }
 
   void suspend(NodeTimer timer) {
     timer.suspend();
     if (!suspended.contains(timer)) {
-      suspended = Stream.concat(suspended.stream(), Stream.of(timer)).toList();
+      suspended.add(timer);
     }
   }
 }

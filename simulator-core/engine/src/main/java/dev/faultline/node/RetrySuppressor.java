@@ -1,78 +1,84 @@
 package dev.faultline.node;
 
 import dev.faultline.values.NodeId;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Discards the retries of abandoned operations in one incarnation of a client; see {@link
- * OperationScope}.
+ * OperationScope}. It spares background timers, such as heartbeats: those that run from the
+ * client's start, or send between its operations.
  */
 final class RetrySuppressor {
-  /** The abandoned operation of each session that has not begun another; never iterated. */
-  private final Map<NodeId, OperationScope> abandoned = new HashMap<>();
+  /** The kind of handler that is running. */
+  enum Handler {
+    START,
+    INVOCATION,
+    TIMER,
+    OTHER
+  }
 
-  /** What the running handler has sent, while it is unknown whether that handler is a retry. */
-  private final List<Runnable> heldSends = new ArrayList<>();
+  /** The open or abandoned operation of each session; never iterated. */
+  private final Map<NodeId, OperationScope> operations = new HashMap<>();
 
-  // These three describe the running handler.
-  private @Nullable OperationScope current;
+  private Handler handler = Handler.START;
   private @Nullable NodeTimer firing;
-  private boolean isRetry;
 
-  void enter(OperationScope operation) {
-    current = operation;
-  }
+  /** The operation whose retry the running timer has sent. */
+  private @Nullable OperationScope retried;
 
-  void addAbandoned(NodeId session, OperationScope operation) {
-    abandoned.put(session, operation);
-  }
+  private boolean hasSentOther;
 
-  void closeAbandoned(NodeId session) {
-    OperationScope previous = abandoned.isEmpty() ? null : abandoned.remove(session);
-    if (previous != null) {
-      previous.close();
-    }
+  void begin(Handler kind) {
+    handler = kind;
+    firing = null;
   }
 
   void beginHandlerOf(NodeTimer timer) {
+    handler = Handler.TIMER;
     firing = timer;
-    current = timer.operation();
   }
 
-  /**
-   * Returns the operation to which a timer belongs once it is restarted. The handler of a message
-   * leaves that unchanged.
-   */
-  @Nullable OperationScope restarted(@Nullable OperationScope previous) {
-    OperationScope operation = current == null || current.isClosed() ? previous : current;
-    isRetry |= operation != null && operation.isAbandoned();
-    return operation;
+  boolean isStarting() {
+    return handler == Handler.START;
   }
 
-  /** Returns whether sends must wait for the end of their handler. */
-  boolean holdsSends() {
-    return !abandoned.isEmpty();
-  }
-
-  void hold(Runnable send) {
-    heldSends.add(send);
-  }
-
-  void endHandler() {
-    if (!heldSends.isEmpty()) {
-      if (!isRetry) {
-        heldSends.forEach(Runnable::run);
-      } else if (firing != null && current != null && current.isAbandoned()) {
-        current.suspend(firing);
-      }
-      heldSends.clear();
+  void enter(NodeId session, OperationScope operation) {
+    OperationScope previous = operations.put(session, operation);
+    if (previous != null) {
+      previous.close();
     }
-    current = null;
-    firing = null;
-    isRetry = false;
+    begin(Handler.INVOCATION);
+  }
+
+  void leave(NodeId session, OperationScope operation) {
+    operations.remove(session, operation);
+  }
+
+  /** Returns whether a message that a session sends now must be discarded. */
+  boolean discards(NodeId session, Object message) {
+    OperationScope operation = operations.get(session);
+    if (operation == null && firing != null) {
+      firing.markAsBackground();
+    }
+    if (operation != null
+        && (firing == null || !firing.isBackground())
+        && operation.discards(message, handler)) {
+      retried = operation;
+      return true;
+    }
+    hasSentOther = true;
+    return false;
+  }
+
+  /** Suspends a timer that only retries, which would otherwise fire for the rest of the run. */
+  void endHandler() {
+    if (firing != null && retried != null && !hasSentOther) {
+      retried.suspend(firing);
+    }
+    begin(Handler.OTHER);
+    retried = null;
+    hasSentOther = false;
   }
 }

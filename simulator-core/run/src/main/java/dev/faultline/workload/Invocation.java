@@ -32,6 +32,12 @@ record Invocation(
     }
   }
 
+  void startSession() {
+    if (scope != null) {
+      scope.startSession();
+    }
+  }
+
   void passTo(NodeId session, Client<?, Object, Object> client, Consumer<Outcome<Object>> done) {
     if (scope != null && !TAKES_TIMEOUT.get(client.getClass())) {
       scope.enter(session);

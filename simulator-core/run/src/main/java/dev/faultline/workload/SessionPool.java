@@ -159,6 +159,7 @@ public final class SessionPool<M>
         return;
       }
     }
+    operation.startSession();
     Session<M> opened =
         add(MultiSessionNode.context(context, context.self().session(sessions.size() + 1)));
     opened.busyUntil = time + operation.timeoutNanos();

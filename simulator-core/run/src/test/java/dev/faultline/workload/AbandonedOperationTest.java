@@ -97,4 +97,27 @@ class AbandonedOperationTest {
 
     assertThat(arrivalsWithOperationsAt(0)).containsExactly(1_500L);
   }
+
+  @Test
+  void aMessageThatIsFirstSentAfterTheTimeoutIsSentAndRetried() {
+    stage.serving((context, operation, done) ->
+        context.timer("work", () -> sendAndRetry(context)).restart(3_000 * MS));
+
+    assertThat(arrivalsWithOperationsAt(0)).containsExactly(3_000L, 3_400L, 3_800L);
+  }
+
+  @Test
+  void aHeartbeatThatEachOperationPostponesGoesOn() {
+    List<Sender> heartbeats = new ArrayList<>();
+    stage
+        .opening((node, context) -> {
+          if (node.name().equals("c1")) {
+            heartbeats.add(new Sender(context));
+            heartbeats.getFirst().timer.restart(400 * MS);
+          }
+        })
+        .serving((context, operation, done) -> heartbeats.getFirst().timer.restart(400 * MS));
+
+    assertThat(arrivalsWithOperationsAt(0)).hasSize(9).endsWith(3_600L);
+  }
 }

@@ -110,27 +110,30 @@ final class Reconfiguration {
     }
   }
 
-  /** Refuses the pending command if a joining server is silent, unless it has been proposed. */
+  /** Stops waiting for a joining server that is silent, unless the change has been proposed. */
   private void abortIfSilent() {
-    if (pending == null || isChangeInProgress() || isApplied(pending.order())) {
+    Optional<NodeId> silent =
+        unanswered.entrySet().stream()
+            .filter(asked -> isOverdue(asked.getValue()))
+            .map(Map.Entry::getKey)
+            .findFirst();
+    if (pending == null || silent.isEmpty() || isChangeInProgress()) {
       return;
     }
-    for (Map.Entry<NodeId, Long> asked : unanswered.entrySet()) {
-      if (isOverdue(asked.getValue())) {
-        aborted =
-            new Refused(
-                pending.number(),
-                asked.getKey() + " did not answer for " + Durations.format(maxSilence));
-        answer(aborted);
-        return;
-      }
-    }
-  }
-
-  private boolean isApplied(Order order) {
+    NodeId server = silent.get();
     Configuration current = configurations.newest();
-    return disks.keySet().containsAll(joiningServers(order))
-        && current.equals(wanted(order, current));
+    boolean asLearner = pending.order() instanceof Add add && add.learner();
+    Optional<Member> member =
+        current.member(server).filter(known -> asLearner || current.isVoter(known));
+    if (member.isEmpty()) {
+      aborted =
+          new Refused(
+              pending.number(), server + " did not answer for " + Durations.format(maxSilence));
+      answer(aborted);
+    } else if (!pending.order().equals(new Replace(server, server))) {
+      // It has its role already, perhaps from an earlier leader, so a refusal could be false.
+      receive(server, new MultiPaxosMessage.DiskIs(member.get().disk()));
+    }
   }
 
   private boolean isOverdue(long since) {

@@ -45,6 +45,8 @@ public final class PrimaryBackupClient
 
   private Session session;
   private long number;
+  private long invokedAt;
+  private long timeoutNanos;
   private @Nullable Call pending;
 
   private static final class Route {
@@ -120,6 +122,8 @@ public final class PrimaryBackupClient
     }
     route.writes += operation instanceof KvOperation.Get ? 0 : 1;
     number++;
+    this.invokedAt = context.nanoTime();
+    this.timeoutNanos = timeoutNanos;
     pending = new Call(new Command(new WriteId(session, group, route.writes), operation), done);
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE
         && !pending.command.isRead()) {
@@ -166,6 +170,10 @@ public final class PrimaryBackupClient
   }
 
   private void retry() {
+    // Probes differ from the request, so the simulator would not discard them.
+    if (context.nanoTime() - invokedAt >= timeoutNanos) {
+      return;
+    }
     if (pending == null) {
       return;
     }

@@ -42,6 +42,8 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private OperationLabels labels = new OperationLabels();
   private long incarnation;
   private long number;
+  private long invokedAt;
+  private long timeoutNanos;
   private @Nullable Open<O, R> open;
 
   private record Open<O, R>(O operation, Request request, Consumer<Outcome<R>> done) {}
@@ -93,6 +95,8 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   public void invoke(
       O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> done) {
     labels = next;
+    this.invokedAt = context.nanoTime();
+    this.timeoutNanos = timeoutNanos;
     number++;
     context.report(new RequestStarted(new Session(context.self(), incarnation), number));
     Request request =
@@ -129,6 +133,11 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
               from,
               /* tookEffect= */ false,
               translation.failure(current.operation(), failed.step(), failed.timedOut()));
+      // The retry would differ from the request by its age, so the simulator would not discard it.
+      case Busy busy when context.nanoTime() - invokedAt >= timeoutNanos -> {
+        retryLoop.answered(from);
+        open = null;
+      }
       case Busy busy -> {
         labels.error("Aborted");
         Request again = current.request().withAgeIfAbsent(busy.age());
