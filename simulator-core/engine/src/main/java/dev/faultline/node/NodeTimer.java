@@ -38,9 +38,6 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   /** Whether it belongs to no operation of its client; see {@link RetrySuppressor}. */
   private boolean isBackground;
 
-  /** Whether it does not fire although it is running; see {@link OperationScope}. */
-  private boolean isSuspended;
-
   NodeTimer(
       NodeIncarnationContext<?> incarnation,
       Machine<?> machine,
@@ -64,8 +61,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
     incarnation.requireAlive();
     RetrySuppressor retries = incarnation.retries();
     if (retries != null) {
-      isBackground |= retries.isStarting();
-      isSuspended = false;
+      isBackground |= retries.isInBackground();
     }
     running = true;
     fired = null;
@@ -83,17 +79,6 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
   void rearm() {
     if (running && fired == null) {
       arm();
-    }
-  }
-
-  void suspend() {
-    isSuspended = true;
-  }
-
-  void resume() {
-    if (isSuspended) {
-      isSuspended = false;
-      rearm();
     }
   }
 
@@ -144,7 +129,7 @@ final class NodeTimer implements Timer, Receiver, Prefetchable {
       return;
     }
     // Paused work is armed again when its machine resumes.
-    if (!running || isSuspended || (work != null && machine.isPaused())) {
+    if (!running || (work != null && machine.isPaused())) {
       queued = null;
     } else if (queuedTime != fireTime || queuedSequence != sequence) {
       queuedTime = fireTime;

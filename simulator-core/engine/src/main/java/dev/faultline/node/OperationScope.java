@@ -25,9 +25,6 @@ public final class OperationScope {
    */
   private final List<Object> reactions = new ArrayList<>(0);
 
-  /** The timers whose retries were discarded, which wait for the end of the operation. */
-  private final List<NodeTimer> suspended = new ArrayList<>(0);
-
   OperationScope(RetrySuppressor suppressor) {
     this.suppressor = suppressor;
   }
@@ -48,12 +45,11 @@ public final class OperationScope {
     isAbandoned = true;
   }
 
-  /** Ends the operation. Its timers may have further purposes, so they run again. */
+  /** Ends the operation, which has got its result. */
   public void close() {
     if (session != null) {
       suppressor.leave(session, this);
     }
-    suspended.forEach(NodeTimer::resume);
   }
 
   /** Notes a message of the operation, and returns whether it must be discarded. */
@@ -65,12 +61,5 @@ public final class OperationScope {
     }
     return requests.contains(message)
         || (handler == RetrySuppressor.Handler.TIMER && reactions.contains(message));
-  }
-
-  void suspend(NodeTimer timer) {
-    timer.suspend();
-    if (!suspended.contains(timer)) {
-      suspended.add(timer);
-    }
   }
 }

@@ -25,11 +25,6 @@ final class RetrySuppressor {
   private Handler handler = Handler.START;
   private @Nullable NodeTimer firing;
 
-  /** The operation whose retry the running timer has sent. */
-  private @Nullable OperationScope retried;
-
-  private boolean hasSentOther;
-
   void begin(Handler kind) {
     handler = kind;
     firing = null;
@@ -40,15 +35,13 @@ final class RetrySuppressor {
     firing = timer;
   }
 
-  boolean isStarting() {
-    return handler == Handler.START;
+  /** Returns whether the running handler is the client's start, or that of a background timer. */
+  boolean isInBackground() {
+    return handler == Handler.START || (firing != null && firing.isBackground());
   }
 
   void enter(NodeId session, OperationScope operation) {
-    OperationScope previous = operations.put(session, operation);
-    if (previous != null) {
-      previous.close();
-    }
+    operations.put(session, operation);
     begin(Handler.INVOCATION);
   }
 
@@ -62,23 +55,10 @@ final class RetrySuppressor {
     if (operation == null && firing != null) {
       firing.markAsBackground();
     }
-    if (operation != null
-        && (firing == null || !firing.isBackground())
-        && operation.discards(message, handler)) {
-      retried = operation;
-      return true;
-    }
-    hasSentOther = true;
-    return false;
+    return operation != null && !isInBackground() && operation.discards(message, handler);
   }
 
-  /** Suspends a timer that only retries, which would otherwise fire for the rest of the run. */
   void endHandler() {
-    if (firing != null && retried != null && !hasSentOther) {
-      retried.suspend(firing);
-    }
     begin(Handler.OTHER);
-    retried = null;
-    hasSentOther = false;
   }
 }

@@ -15,9 +15,9 @@ import org.apiguardian.api.API;
  * timeout. The caller then records {@link Outcome.Unknown} and may invoke the next operation, which
  * abandons the open one: the client stops retrying it and never completes it.
  *
- * <p>Between the timeout and the next operation, the simulator stops the retries: it discards a
- * message that equals one that the client sent for this operation. Timers that run from {@link
- * #start} are exempt, so start heartbeats there.
+ * <p>Between the timeout and the next operation, the simulator stops the retries: it discards
+ * copies of the operation's requests. Timers that run from {@link #start} are exempt, so start
+ * heartbeats there.
  *
  * <p>If a protocol declares that its clients <em>multiplex</em>, many operations are open at once,
  * and none abandons another.

@@ -120,4 +120,15 @@ class AbandonedOperationTest {
 
     assertThat(arrivalsWithOperationsAt(0)).hasSize(9).endsWith(3_600L);
   }
+
+  @Test
+  void aHeartbeatWithANewTimerForEachBeatGoesOn() {
+    stage.opening((node, context) -> {
+      if (node.name().equals("c1")) {
+        sendAndRetry(context);
+      }
+    });
+
+    assertThat(arrivalsWithOperationsAt(0)).hasSize(10).endsWith(3_600L);
+  }
 }

@@ -123,16 +123,20 @@ final class Reconfiguration {
     NodeId server = silent.get();
     Configuration current = configurations.newest();
     boolean asLearner = pending.order() instanceof Add add && add.learner();
+    boolean replacesItself = pending.order().equals(new Replace(server, server));
     Optional<Member> member =
-        current.member(server).filter(known -> asLearner || current.isVoter(known));
-    if (member.isEmpty()) {
+        current
+            .member(server)
+            .filter(known -> !replacesItself && (asLearner || current.isVoter(known)))
+            .filter(known -> disks.getOrDefault(server, known.disk()) == known.disk());
+    if (member.isPresent()) {
+      // It has its role already, perhaps from an earlier leader, so a refusal could be false.
+      receive(server, new MultiPaxosMessage.DiskIs(member.get().disk()));
+    } else {
       aborted =
           new Refused(
               pending.number(), server + " did not answer for " + Durations.format(maxSilence));
       answer(aborted);
-    } else if (!pending.order().equals(new Replace(server, server))) {
-      // It has its role already, perhaps from an earlier leader, so a refusal could be false.
-      receive(server, new MultiPaxosMessage.DiskIs(member.get().disk()));
     }
   }
 
