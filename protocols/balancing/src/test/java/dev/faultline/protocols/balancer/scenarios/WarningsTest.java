@@ -39,7 +39,9 @@ class WarningsTest {
         .asString()
         .startsWith(setting)
         .contains(needs);
-    assertThat(warnings("calm", "system.config={ " + config + ", " + cure + " }")).isEmpty();
+    assertThat(warnings("calm", "system.config={ " + config + ", " + cure + " }"))
+        .filteredOn(text -> !text.contains("as Envoy does")) // a note, not a warning
+        .isEmpty();
   }
 
   @ParameterizedTest
