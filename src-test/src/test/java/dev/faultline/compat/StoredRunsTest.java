@@ -132,7 +132,7 @@ class StoredRunsTest {
   void anOlderFailureDoesNotPassBecauseItsTimingChanged() {
     String failure = Release.COMPAT.resolve("587f5d9e/failures/primary-backup.yaml").toString();
 
-    Done ownSeed = InProcess.run("run", failure, "--no-files", "--set", "semantics=8");
+    Done ownSeed = InProcess.run("run", failure, "--no-files", "--set", "semantics=9");
     Done older = InProcess.run("run", failure, "--no-files");
 
     assertThat(ownSeed.exit()).as(ownSeed.output()).isZero();

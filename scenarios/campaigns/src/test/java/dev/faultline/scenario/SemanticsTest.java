@@ -76,9 +76,9 @@ class SemanticsTest {
 
   @Test
   void anUnknownNumberIsRefused() {
-    assertThatThrownBy(() -> read(PLAIN + "semantics: 9"))
+    assertThatThrownBy(() -> read(PLAIN + "semantics: 10"))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageContaining("expected a whole number from 1 to 8");
+        .hasMessageContaining("expected a whole number from 1 to 9");
   }
 
   @ParameterizedTest
