@@ -52,7 +52,11 @@ class HistoryRoundTripTest {
 
     RecordedHistory history = HistoryReader.of(service).read(folder.resolve(RunFolder.HISTORY));
 
-    assertThat(history.operations()).isEqualTo(run.result().history());
+    // The file has the reason of an unsent operation only in its outcome, which is all that
+    // checkers read.
+    assertThat(history.operations())
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("unsent")
+        .containsExactlyElementsOf(run.result().history());
     assertThat(history.check().verdict()).isEqualTo(Verdict.PASS);
   }
 
