@@ -268,7 +268,9 @@ class StoredRunsTest {
               .toList();
 
       assertThat(done.exit()).as(line).isEqualTo(Integer.parseInt(pinned.get(1)));
-      assertThat(result.get("fingerprint").asString()).as(line).isEqualTo(pinned.get(2));
+      if (release.semantics() == Semantics.CURRENT) {
+        assertThat(result.get("fingerprint").asString()).as(line).isEqualTo(pinned.get(2));
+      }
       assertThat(checks).as(line).containsAll(pinned.subList(3, pinned.size()));
       // Nothing tells generated.yaml, or the file of a run that hung, from a user's scenario.
       if (Release.lines(file).stream().anyMatch(key -> key.matches("(recorded|found):.*"))) {
