@@ -29,10 +29,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** Diagnostics of each kind and from each source reach every output, and obey the scenario. */
 @Tag("system")
 class DiagnosticOutputsTest extends NoisyScenarioFixture {
-  /** Those of the protocol, and one of the loader. */
+  /** Those of the protocol, and two of the loader. */
   private static final List<String> IDS =
       Stream.concat(
-              NoisyProtocol.TYPES.stream(), Stream.of(CommonDiagnostics.SETTING_NOT_SIMULATED))
+              NoisyProtocol.TYPES.stream(),
+              Stream.of(CommonDiagnostics.SETTING_NOT_SIMULATED, CommonDiagnostics.CHECK_SKIPPED))
           .map(DiagnosticType::id)
           .toList();
 

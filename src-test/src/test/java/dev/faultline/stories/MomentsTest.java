@@ -49,7 +49,7 @@ class MomentsTest {
         .containsSubsequence(
             "voted to commit",
             "n1 crashes",
-            "sends Inquiry to n1 (lost: down); 48 more times",
+            "to n1 (lost: down); up to 48 more times",
             "n1 restarts",
             "gets Decision (not commit) from n1: aborted");
   }
@@ -254,7 +254,7 @@ class MomentsTest {
                 ofKind(
                     keyMoments("two-phase-commit/participant-dies-prepared"), "slowest success")))
         .containsSubsequence(
-            "decided to abort T1.88", "'retry'", "decided to commit T1.120", "gets Done")
+            "decided to abort T1.408", "'retry'", "decided to commit T1.436", "gets Done")
         .doesNotContain("sends Busy to c5; sends Done");
   }
 

@@ -208,8 +208,7 @@ class RunOutputTest {
 
     assertThat(screen.exit()).isEqualTo(1);
     assertThat(screen.lines().getFirst())
-        .matches(
-            "VIOLATION  the crash fault at 5 s: recovery after 1\\.\\d\\d? s, expected < 1s .*");
+        .matches("VIOLATION  the crash fault at 5 s: recovery after 1\\.\\d\\d? s \\(from 5 s .*");
     assertThat(screen.text()).containsOnlyOnce("(timeToRecover)");
     assertThat(screen.valueOf("Reproduce")).startsWith("./faultline run ").contains("--seed 1");
   }

@@ -11,6 +11,13 @@ import java.util.regex.Pattern;
 final class DurationRounder {
   private static final Pattern DURATION =
       Pattern.compile("(?<!\\w)(?<!\\d\\.)(\\d+(?:\\.\\d+)?)(m?s)\\b");
+
+  /**
+   * The times of a dip, which often begins a few milliseconds after its fault; they may round
+   * alike.
+   */
+  private static final Pattern DIP = Pattern.compile("\\(from [^)]*\\)");
+
   private static final BigDecimal MILLIS_PER_SECOND = BigDecimal.valueOf(1000);
 
   private static final MathContext THREE_DIGITS = new MathContext(3);
@@ -27,7 +34,8 @@ final class DurationRounder {
     if (!limit.isEmpty() && text.endsWith(limit)) {
       return in(text.substring(0, text.length() - limit.length()), limit) + limit;
     }
-    List<MatchResult> values = DURATION.matcher(text).results().toList();
+    List<MatchResult> values =
+        DURATION.matcher(DIP.matcher(text).replaceAll("")).results().toList();
     List<MatchResult> limits = DURATION.matcher(limit).results().toList();
     for (MatchResult value : values) {
       if (values.stream().anyMatch(other -> changesOrder(value, other, rounded(other)))
