@@ -86,7 +86,10 @@ class DiagnosticOutputsTest extends NoisyScenarioFixture {
       assertThat(done.exit()).as(done.output()).isOne();
       assertThat(IDS)
           .filteredOn(each -> inOneLine(done).contains("[" + each + "]"))
-          .containsExactly(id, CommonDiagnostics.SETTING_NOT_SIMULATED.id());
+          .containsExactly(
+              id,
+              CommonDiagnostics.SETTING_NOT_SIMULATED.id(),
+              CommonDiagnostics.CHECK_SKIPPED.id());
     }
   }
 
