@@ -204,12 +204,21 @@ public final class MomentFinder {
         });
     ofFacts.addEvent(episode, step.event());
     episode.required.add(step.event());
-    return moment(
+    String title = (step.isFault() ? "" : step.node() + " ") + NodeEventDescriber.of(step);
+    String option = "--event " + step.event();
+    if (!step.isFault()) {
+      return moment("event", step.time(), option, episode, title);
+    }
+    // A fault that never acted has no span, from which a story would take its step.
+    Story story = new EpisodeDescriber(run, episode).story(title);
+    Story.Step own = new Story.Step(step.time(), List.of(), title, false);
+    return new Moment(
         "event",
         step.time(),
-        "--event " + step.event(),
-        episode,
-        (step.isFault() ? "" : step.node() + " ") + NodeEventDescriber.of(step));
+        option,
+        Optional.empty(),
+        List.of(),
+        story.with(List.of(own), story.picture()));
   }
 
   private Moment ofFact(String kind, Reported fact) {
