@@ -247,7 +247,7 @@ class AttributionTest extends GatesFixture {
   @Test
   void aRepeatedFaultWithinADipIsChargedOnlyWithWhatItAdds() {
     String first = "{ at: 4s, for: 100ms, crash: { target: all } }";
-    String second = "{ at: 5s, for: 10ms, crash: { target: n3 } }";
+    String second = "{ at: 5s, for: 10ms, crash: { target: n1 } }";
     JsonNode alone = result(SLOW_ELECTION, "faults=[" + first + "]");
     JsonNode both = result(SLOW_ELECTION, "faults=[" + first + ", " + second + "]");
     int added = both.at("/ledger/timedOut").asInt() - alone.at("/ledger/timedOut").asInt();
