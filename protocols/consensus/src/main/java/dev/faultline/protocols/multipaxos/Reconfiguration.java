@@ -13,11 +13,10 @@ import dev.faultline.protocols.multipaxos.MultiPaxosMessage.Refused;
 import dev.faultline.protocols.multipaxos.MultiPaxosMessage.WhichDisk;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
-import dev.faultline.values.Durations;
+import dev.faultline.protocols.replicated.SilenceLimit;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * at another leader.
  */
 final class Reconfiguration {
-  /** A command is refused if a joining server is silent for this many timeouts, as in Raft. */
-  private static final int MAX_SILENT_TIMEOUTS = 10;
-
   private final Context<MultiPaxosMessage> context;
   private final MultiPaxosRules rules;
   private final Storage storage;
@@ -48,7 +44,7 @@ final class Reconfiguration {
   private @Nullable Ask pending;
   private long pendingSince;
 
-  private final Duration maxSilence;
+  private final SilenceLimit maxSilence;
 
   /** When each joining server was first asked without answering. */
   private final SortedMap<NodeId, Long> unanswered = new TreeMap<>();
@@ -67,9 +63,7 @@ final class Reconfiguration {
       Leader leader,
       LeadershipTransfer leadershipTransfer) {
     this.context = context;
-    this.maxSilence =
-        Collections.max(List.of(config.electionTimeout().max(), config.clientRetry()))
-            .multipliedBy(MAX_SILENT_TIMEOUTS);
+    this.maxSilence = SilenceLimit.of(config.electionTimeout().max(), config.clientRetry());
     this.rules = rules;
     this.storage = storage;
     this.state = state;
@@ -133,15 +127,13 @@ final class Reconfiguration {
       // It has its role already, perhaps from an earlier leader, so a refusal could be false.
       receive(server, new MultiPaxosMessage.DiskIs(member.get().disk()));
     } else {
-      aborted =
-          new Refused(
-              pending.number(), server + " did not answer for " + Durations.format(maxSilence));
+      aborted = new Refused(pending.number(), maxSilence.refusal(server));
       answer(aborted);
     }
   }
 
   private boolean isOverdue(long since) {
-    return context.nanoTime() - since >= maxSilence.toNanos();
+    return maxSilence.isReachedBy(Duration.ofNanos(context.nanoTime() - since));
   }
 
   void receive(NodeId from, MultiPaxosMessage.DiskIs answer) {

@@ -15,9 +15,9 @@ import dev.faultline.protocols.raft.TargetMembership.VotersOnly;
 import dev.faultline.protocols.raft.TargetMembership.Voting;
 import dev.faultline.protocols.replicated.Configuration;
 import dev.faultline.protocols.replicated.Member;
+import dev.faultline.protocols.replicated.SilenceLimit;
 import dev.faultline.values.Durations;
 import dev.faultline.values.NodeId;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +31,6 @@ import org.jspecify.annotations.Nullable;
  * joint consensus (paper, section 6).
  */
 final class MembershipChange {
-  /**
-   * A change is aborted if a new server is silent for this many election timeouts (dissertation,
-   * section 4.2.1). LogCabin waits for one, which a restart or a short partition would exceed.
-   */
-  static final int MAX_SILENT_TIMEOUTS = 10;
-
   private final Context<RaftMessage> context;
   private final ClusterMembership cluster;
   private final RaftRules rules;
@@ -46,7 +40,7 @@ final class MembershipChange {
   private final RaftLeaderReads reads;
   private final LeadershipTransfer transfer;
   private final long maxRoundNanos;
-  private final Duration maxSilence;
+  private final SilenceLimit maxSilence;
   private final Consumer<Configuration> propose;
   private final Runnable stepDown;
   private final Map<Member, LearnerCatchUpTracker> catchUps = new HashMap<>();
@@ -94,7 +88,7 @@ final class MembershipChange {
     this.reads = reads;
     this.transfer = transfer;
     this.maxRoundNanos = config.electionTimeout().min().toNanos();
-    this.maxSilence = config.electionTimeout().max().multipliedBy(MAX_SILENT_TIMEOUTS);
+    this.maxSilence = SilenceLimit.of(config.electionTimeout().max());
     this.propose = propose;
     this.stepDown = stepDown;
   }
@@ -218,12 +212,12 @@ final class MembershipChange {
   }
 
   private boolean isSilent(NodeId learner) {
-    return replication.silence(learner).compareTo(maxSilence) >= 0;
+    return maxSilence.isReachedBy(replication.silence(learner));
   }
 
   private void abort(Pending wanted, NodeId learner) {
     context.report(new AddGivenUp(learner));
-    String why = learner + " did not answer the leader for " + Durations.format(maxSilence);
+    String why = learner + " did not answer the leader for " + Durations.format(maxSilence.limit());
     aborted = new OrderRefused(wanted.request().number(), why + " and remains a learner");
     answer(wanted, aborted);
   }

@@ -20,11 +20,10 @@ import dev.faultline.protocols.raft.RaftMessage.OrderRefused;
 import dev.faultline.protocols.raft.RaftMessage.ToOperator;
 import dev.faultline.protocols.raft.RaftMessage.TransferLead;
 import dev.faultline.protocols.replicated.Configuration;
-import dev.faultline.values.Durations;
+import dev.faultline.protocols.replicated.SilenceLimit;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +42,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
   private final Timer retry;
 
   /** As long as a leader waits for a new server, or longer if retries are rare. */
-  private final Duration maxSilence;
+  private final SilenceLimit maxSilence;
 
   private final LeaderDiscovery leader;
 
@@ -86,9 +85,7 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
     this.leader = new LeaderDiscovery(initialMembers);
     this.roundRobin = leader.target();
     this.timeout = config.clientRetry();
-    this.maxSilence =
-        Collections.max(List.of(config.electionTimeout().max(), timeout))
-            .multipliedBy(MembershipChange.MAX_SILENT_TIMEOUTS);
+    this.maxSilence = SilenceLimit.of(config.electionTimeout().max(), timeout);
     this.retry = context.timer("retry", this::retry);
   }
 
@@ -139,11 +136,10 @@ public final class RaftAdministrator implements Administrator<RaftMessage> {
       return;
     }
     Duration waited = Duration.ofNanos(context.nanoTime() - askedAt);
-    if (request instanceof AskDisk && waited.compareTo(maxSilence) >= 0) {
+    if (request instanceof AskDisk && maxSilence.isReachedBy(waited)) {
       NodeId silent = pending.toIdentify.element();
       context.report(new AddGivenUp(silent));
-      String why = silent + " did not answer for " + Durations.format(maxSilence);
-      finish(pending, new OrderOutcome.Refused(why));
+      finish(pending, new OrderOutcome.Refused(maxSilence.refusal(silent)));
     } else {
       leader.retryAfter(roundRobin);
       roundRobin = leader.target();
