@@ -35,7 +35,7 @@ public final class ThroughputFormatter {
   private static Optional<String> largestFall(RunResult result) {
     return result.impacts().stream()
         .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
-        .max(Comparator.comparingDouble(ThroughputFall::shortfall))
+        .max(Comparator.comparingDouble(ThroughputFall::severity))
         .map(fall -> fall.withFault(result.ending()));
   }
 }

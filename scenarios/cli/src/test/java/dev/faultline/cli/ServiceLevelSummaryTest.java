@@ -134,16 +134,18 @@ class ServiceLevelSummaryTest {
     assertThat(concise(quick, crash)).contains("outage").doesNotContain("throughput was");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", ", { at: 5500ms, for: 2s, slow: { target: s1, factor: 5x } }"})
-  void aHarmlessFaultIsNotNamedForTheSlowFaultsThatItEncloses(String further) {
+  @Test
+  void theSlowFaultsWithinAHarmlessOneAreNamed() {
     String faults =
         "faults=[{ at: 3s, for: 5s, clock: { target: s1, drift: 1% } },"
             + " { at: 3500ms, for: 2s, slow: { target: s1, factor: 5x } }";
+    String further = ", { at: 5500ms, for: 2s, slow: { target: s1, factor: 5x } }";
 
-    assertThat(concise(QUICK_LOOP, faults + further + "]"))
+    assertThat(concise(QUICK_LOOP, faults + "]"))
         .contains("instead of 200/s during the fault at 3.5 s")
-        .doesNotContain("the fault at 3 s", "the clock fault", "no effect on clients");
+        .doesNotContain("the fault at 3 s", "no effect on clients");
+    assertThat(concise(QUICK_LOOP, faults + further + "]"))
+        .contains("the slow fault at 3.5 s and the slow fault at 5.5 s were active too");
   }
 
   /** The slow faults are fixed; the harmless ones begin and end before, with or after them. */
@@ -168,7 +170,7 @@ class ServiceLevelSummaryTest {
 
     assertThat(concise(QUICK_LOOP, faults))
         .containsPattern("3–9 s slow s1 throughput was|/s during the fault at 3 s")
-        .doesNotContain("the clock fault", "the fault at 2", "the fault at 3.05", "the fault at 4");
+        .doesNotContain("the fault at 2", "the fault at 3.05", "the fault at 4");
   }
 
   @ParameterizedTest
@@ -208,15 +210,17 @@ class ServiceLevelSummaryTest {
     assertThat(concise(QUICK_LOOP, faults)).contains("instead of 200/s during the fault at 3.05 s");
   }
 
-  /** Requests then take 82 ms instead of 10 ms, and 102 ms with the network's fault too. */
+  /** Requests then take 102 ms instead of 10 ms. */
   @Test
-  void aSevereFaultHasItsOwnThroughputAndIsNamedBeforeAMildOne() {
+  void twoFaultsOfAlmostTheSamePeriodAreNamedTogether() {
     String faults =
         "faults=[{ at: 3s, for: 5s, slow: { target: s1, factor: 10x } },"
             + " { at: 3050ms, for: 5s, network: { latency: 12ms } }]";
 
-    assertThat(concise(QUICK_LOOP, "checks=[{ timeToRecover: < 2s }]", faults))
-        .containsPattern("throughput 24[.\\d]*/s instead of 200/s during the fault at 3 s");
+    assertThat(concise(QUICK_LOOP, faults))
+        .containsPattern(
+            "throughput 19[.\\d]*/s instead of 200/s during the fault at 3(\\.05)? s"
+                + " \\(while the (slow|network) fault at 3(\\.05)? s was active too");
   }
 
   @Test

@@ -93,4 +93,9 @@ public record FaultSpan(
   public boolean hasActed() {
     return skipped.isEmpty() && !isIdle;
   }
+
+  /** Returns whether both faults were active at some time. */
+  public boolean overlaps(FaultSpan other) {
+    return other.from() < spent() && from() < other.spent();
+  }
 }

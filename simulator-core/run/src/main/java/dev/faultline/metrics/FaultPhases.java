@@ -11,6 +11,7 @@ import dev.faultline.values.NumberFormats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -106,6 +107,16 @@ public final class FaultPhases {
     return rise(span(Phase.DURING), span(Phase.BEFORE), NOTABLE_RISE).findFirst();
   }
 
+  /**
+   * Returns the squared rise of the mean latency during the fault, times the number of operations.
+   * Of overlapping faults, the one whose period matches the rise best has the largest.
+   */
+  public double severityOfRise() {
+    Latencies actual = latencies(levels, span(Phase.DURING));
+    double rise = Math.max(0, actual.mean() - normal(Optional.empty(), span(Phase.DURING)).mean());
+    return rise * rise * (double) actual.count();
+  }
+
   /** Names the fault, and those that were active with it: any of them may have slowed service. */
   public String describeFaults() {
     FaultSpan fault = impact.fault();
@@ -113,18 +124,18 @@ public final class FaultPhases {
         FaultImpact.of(ending).stream()
             .map(FaultImpact::fault)
             .filter(other -> other.hasActed() && !other.equals(fault))
-            .filter(other -> other.from() < fault.spent() && fault.from() < other.spent())
+            .filter(fault::overlaps)
             .toList();
+    String named =
+        others.stream()
+            .map(other -> "the " + other.kind() + " fault at " + NumberFormats.since(other.from()))
+            .collect(Collectors.joining(" and "));
     return "the fault at "
         + NumberFormats.since(fault.from())
         + switch (others.size()) {
           case 0 -> "";
-          case 1 ->
-              " (while the "
-                  + others.getFirst().kind()
-                  + " fault at "
-                  + NumberFormats.since(others.getFirst().from())
-                  + " was active too)";
+          case 1 -> " (while " + named + " was active too)";
+          case 2 -> " (while " + named + " were active too)";
           default -> " (while " + others.size() + " other faults were active too)";
         };
   }

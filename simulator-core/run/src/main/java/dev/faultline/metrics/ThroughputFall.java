@@ -2,6 +2,7 @@ package dev.faultline.metrics;
 
 import dev.faultline.check.Ending;
 import dev.faultline.history.OperationSummary;
+import dev.faultline.servicelevel.Dip;
 import dev.faultline.servicelevel.PhaseFigures;
 import dev.faultline.servicelevel.ServiceLevels;
 import dev.faultline.values.BinarySearch;
@@ -16,18 +17,12 @@ import java.util.Optional;
  * @param from when the fault began, or else the measurement
  * @param to when it ended, or else the fault phase
  * @param during successes per second in that time
- * @param normal the same in the baseline, or before a fault that overlaps no other if that is less
- * @param shortfall how many fewer operations succeeded than without the fault
+ * @param normal the same in the baseline, or before a fault that is close to no other if that is
+ *     less
  * @param exceedsOutages whether it was also halved outside the outages
  */
 public record ThroughputFall(
-    FaultImpact impact,
-    long from,
-    long to,
-    double during,
-    double normal,
-    double shortfall,
-    boolean exceedsOutages) {
+    FaultImpact impact, long from, long to, double during, double normal, boolean exceedsOutages) {
   /** Fewer successes say nothing about a rate. */
   public static final int MIN_SUCCESSES = 20;
 
@@ -43,8 +38,11 @@ public record ThroughputFall(
     }
     // A blocked loop may send nothing during a fault, so FaultPhases has no figures for it.
     PhaseFigures during = PhaseFigures.of(levels, Optional.empty(), from, to);
+    boolean followsFault = levels.faults().changeUpTo(from - 1) > Math.max(0, from - Dip.BRIEF);
     double expected =
-        impact.overlaps() ? baselineThroughput(levels, span) : throughputBefore(impact, ending);
+        impact.overlaps() || followsFault
+            ? baselineThroughput(levels, span)
+            : throughputBefore(impact, ending);
     if (!isHalved(during.completed(), expected, to - from)) {
       return Optional.empty();
     }
@@ -52,12 +50,10 @@ public record ThroughputFall(
     if (!isHalved(during.completed(), normal, to - from)) {
       return Optional.empty();
     }
-    double shortfall = (normal - during.throughput()) * (double) (to - from) / 1e9;
     long inOutages = Math.max(impact.outageNanos(), outageNanos(levels, from, to));
     boolean exceedsOutages = isHalved(during.completed(), normal, to - from - inOutages);
     return Optional.of(
-        new ThroughputFall(
-            impact, from, to, during.throughput(), normal, shortfall, exceedsOutages));
+        new ThroughputFall(impact, from, to, during.throughput(), normal, exceedsOutages));
   }
 
   private static double baselineThroughput(ServiceLevels levels, OperationSummary.Span span) {
@@ -80,6 +76,14 @@ public record ThroughputFall(
         .stream()
         .mapToLong(span -> Math.min(to, span.to()) - Math.max(from, span.from()))
         .sum();
+  }
+
+  /**
+   * Returns the squared fall times its duration. Of overlapping faults, the one whose period
+   * matches the fall best has the largest, as in a least-squares fit of a step.
+   */
+  public double severity() {
+    return (normal - during) * (normal - during) * (double) nanos();
   }
 
   /** Returns for how long the fault was active. */

@@ -41,9 +41,8 @@ class ThroughputFallTest {
             ThroughputFall::nanos,
             ThroughputFall::during,
             ThroughputFall::normal,
-            ThroughputFall::shortfall,
             ThroughputFall::exceedsOutages)
-        .containsExactly(millis(2000), 25.0, 50.0, 50.0, true);
+        .containsExactly(millis(2000), 25.0, 50.0, true);
     assertThat(fall.describe()).containsPattern("25.*/s instead of 50.*/s");
     assertThat(falls(loop().fault("slow", 2000, 4000, taking(2000, 4000, 39))).getFirst())
         .isEmpty();

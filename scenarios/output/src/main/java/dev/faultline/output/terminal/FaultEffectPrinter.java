@@ -84,7 +84,7 @@ final class FaultEffectPrinter {
     overlapping.stream()
         .flatMap(impact -> ThroughputFall.of(impact, result.ending()).stream())
         .filter(ThroughputFall::exceedsOutages)
-        .max(Comparator.comparingDouble(ThroughputFall::shortfall))
+        .max(Comparator.comparingDouble(ThroughputFall::severity))
         .ifPresent(fall -> rows.row("throughput", fall.withFault(result.ending())));
     FaultImpactTable.unexplained(result).ifPresent(words -> rows.line(2, words));
     injected.writeIdle();

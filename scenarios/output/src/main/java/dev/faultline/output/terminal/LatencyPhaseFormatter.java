@@ -36,6 +36,13 @@ final class LatencyPhaseFormatter {
       return rise.nanos() - rise.normal();
     }
 
+    /** A harmless fault has the rise of any fault that it overlaps. */
+    boolean isExplainedBy(Finding other) {
+      return other != this
+          && impact.fault().overlaps(other.impact.fault())
+          && other.phases.severityOfRise() > phases.severityOfRise();
+    }
+
     Optional<PhaseFigures> figures(Phase phase) {
       return region.isPresent() ? phases.of(phase, region.get()) : phases.of(phase);
     }
@@ -50,9 +57,13 @@ final class LatencyPhaseFormatter {
   /** Returns a sentence, unless none of these faults raised the latency. */
   static Optional<String> of(List<FaultImpact> impacts, RunResult result) {
     LatencyPhaseFormatter formatter = new LatencyPhaseFormatter(result);
-    return impacts.stream()
-        .flatMap(
-            impact -> formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
+    List<Finding> findings =
+        impacts.stream()
+            .flatMap(impact ->
+                formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
+            .toList();
+    return findings.stream()
+        .filter(found -> found.persists() || findings.stream().noneMatch(found::isExplainedBy))
         .max(
             Comparator.comparing(Finding::persists)
                 .thenComparing(
