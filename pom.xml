@@ -80,7 +80,7 @@
     <!-- Tests are over before the second compiler pays; the core that it would take runs more of them. -->
     <faultline.testJvm>${faultline.testHeap} --enable-native-access=ALL-UNNAMED -XX:ReservedCodeCacheSize=240m -XX:TieredStopAtLevel=1</faultline.testJvm>
     <argLine>${faultline.testJvm}</argLine>
-    <!-- The argLine of src-test, whose system tests take minutes. -->
+    <!-- The argLine of the modules whose system tests take minutes. -->
     <faultline.longTestJvm>${faultline.testJvm}</faultline.longTestJvm>
     <!-- What a checkout without .git is. -->
     <git.commit.id.describe>unknown</git.commit.id.describe>
@@ -829,7 +829,7 @@
         <faultline.skippedTags>nightly</faultline.skippedTags>
         <!-- Long enough for the second compiler to pay; with the options of short campaigns (launch.sh) it is done sooner.
              Tests read stack traces, which it would otherwise drop from frequent exceptions. -->
-        <faultline.longTestJvm>${faultline.testHeap} -XX:InlineSmallCode=500 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:-OmitStackTraceInFastThrow</faultline.longTestJvm>
+        <faultline.longTestJvm>${faultline.testHeap} --enable-native-access=ALL-UNNAMED -XX:InlineSmallCode=500 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:-OmitStackTraceInFastThrow</faultline.longTestJvm>
       </properties>
       <build>
         <plugins>

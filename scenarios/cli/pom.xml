@@ -13,6 +13,10 @@
   <name>Faultline: scenarios/cli</name>
   <description>The command line.</description>
 
+  <properties>
+    <argLine>${faultline.longTestJvm}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>

@@ -73,8 +73,23 @@ class SeparateJvmTest {
   @Test
   @DisplayName("nor do they change a run of any protocol with a crash and a lossy network")
   void everyProtocolUnderFaults() throws IOException {
+    assertSameRuns(SETTINGS.stream().map(SeparateJvmTest::withCompiler).toList());
+  }
+
+  /** The interpreter takes longer than all other JVMs together. */
+  @Tag("nightly")
+  @Test
+  void everyProtocolInTheInterpreter() throws IOException {
+    assertSameRuns(List.of(SETTINGS.getFirst(), List.of("-Xint")));
+  }
+
+  private static List<String> withCompiler(List<String> settings) {
+    return settings.stream().map(each -> each.replace("-Xint", "-XX:TieredStopAtLevel=1")).toList();
+  }
+
+  private static void assertSameRuns(List<List<String>> jvms) throws IOException {
     Map<String, Set<String>> results = new TreeMap<>();
-    for (List<String> settings : SETTINGS) {
+    for (List<String> settings : jvms) {
       try (CommandJvm jvm = new CommandJvm(ROOT, Path.of("scenarios/library"), settings)) {
         for (String protocol : BuiltInModels.names()) {
           InProcess.Done done = jvm.run("", underFaults(protocol));
