@@ -308,7 +308,7 @@ class GateEvidenceTest {
     Run run =
         run(
             """
-            seed: 5
+            seed: 1
             duration: 15s
             system: { protocol: raft, nodes: 5, config: { preVote: true } }
             network: { loss: 3% }

@@ -85,7 +85,9 @@ class MetamorphicTest {
     // Both timeouts outlast the outage. A shorter one changes what clients send, and when.
     assertThat(times(Run.of(yaml, "workload.timeout=60s"))).as("timeout").isEqualTo(times);
     assertThat(times(Run.of(yaml, "duration=30s"))).as("calm tail").isEqualTo(times);
-    assertThat(times(Run.of(listed(base), "workload.clients=12"))).as("idle").isEqualTo(times);
+    // With a gate, the load of a recording cannot be overridden.
+    Run idle = Run.of(listed(base), "workload.clients=12", "checks=[" + protocol + "]");
+    assertThat(times(idle)).as("idle").isEqualTo(times);
   }
 
   /** With its operations listed, a scenario gives further clients nothing to do. */

@@ -62,6 +62,11 @@ class ClusterLogTest {
         "run", Stream.concat(Stream.of("--no-files"), Stream.of(options)).toArray(String[]::new));
   }
 
+  /** With the recovery phase, no warning about skipped checks precedes the JSON. */
+  private JsonNode json(String faults) {
+    return JsonMapper.shared().readTree(summary(faults, "--set=recovery=true", "--json"));
+  }
+
   @Test
   void aBlockedDrainNamesThePodsThatItCouldNotEvict() {
     assertThat(summary(DRAIN, API + "disruptionBudget={ minAvailable: 100% }"))
@@ -99,7 +104,7 @@ class ClusterLogTest {
     assertThat(summary(ZONE_LOSS))
         .contains("pods hit 5 s crash b: db-1 (primary), api-", "h2 (b) is marked as not ready")
         .containsPattern("db fails over from db-1 on h. \\(b\\) to db-2 on h. \\(a\\)");
-    JsonNode result = JsonMapper.shared().readTree(summary(ZONE_LOSS, "--json"));
+    JsonNode result = json(ZONE_LOSS);
     assertThat(result.at("/clusterEvents/0/kind").asString()).isEqualTo("failover");
     assertThat(result.at("/podsHit/0/fault").asString()).isEqualTo("zone");
     assertThat(result.at("/podsHit/0/primary").asBoolean()).isTrue();
@@ -132,7 +137,7 @@ class ClusterLogTest {
 
   @Test
   void theJsonHasTheInitialPlacement() {
-    JsonNode result = JsonMapper.shared().readTree(summary(ZONE_LOSS, "--json"));
+    JsonNode result = json(ZONE_LOSS);
 
     assertThat(result.at("/initialPods").size()).isEqualTo(6);
     assertThat(result.at("/initialPods/4/pod").asString()).isEqualTo("db-1");

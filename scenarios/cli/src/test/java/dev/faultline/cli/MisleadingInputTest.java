@@ -17,7 +17,6 @@ class MisleadingInputTest {
       duration: 1500ms
       system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
       workload: { clients: 2, arrivals: { file: data.csv }, work: 1ms }
-      recovery: false
       """;
   private static final String REGIONS =
       """
@@ -25,7 +24,6 @@ class MisleadingInputTest {
       system: { protocol: balancer, nodes: { servers: 1, balancers: 0 } }
       network: { regions: { eu: [c1], us: [s1] }, matrix: data.csv }
       workload: { clients: 1, rate: 20/s, work: 1ms }
-      recovery: false
       """;
 
   @TempDir private Path folder;
@@ -129,7 +127,6 @@ class MisleadingInputTest {
           config: { routing: { zoneAware: %s } }
         network: { zones: %s }
         workload: { clients: %d, rate: 50/s, work: 1ms }
-        recovery: false
         """
             .formatted(balancers, aware, zones, clients);
     String said = run(scenario, "").err();

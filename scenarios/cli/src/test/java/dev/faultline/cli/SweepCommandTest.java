@@ -35,7 +35,6 @@ class SweepCommandTest {
       network: { latency: { empirical: { file: delays.csv } } }
       workload: { clients: 2, rate: 300/s, work: { exponential: { mean: 10ms } }, timeout: 10s }
       checks: [balancer, { latency: { p99: "< 400ms" } }]
-      recovery: false
       """;
 
   private static final String GRID =

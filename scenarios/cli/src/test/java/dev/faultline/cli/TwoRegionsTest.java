@@ -28,7 +28,6 @@ class TwoRegionsTest {
       network: { regions: [eu, us], matrix: { eu: { us: 80ms } } }
       workload: { clients: 20, rate: 50/s, timeout: 1s }
       faults: [{ at: 1s, for: 500ms, crash: { target: eu } }]
-      recovery: false
       """;
 
   @TempDir private Path folder;
