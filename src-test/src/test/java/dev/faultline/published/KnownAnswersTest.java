@@ -44,12 +44,17 @@ class KnownAnswersTest {
   }
 
   @Test
-  void frequentInquiriesSustainAnOverloadAndTheRunSaysSo() throws IOException {
-    assertThat(run(BURST.formatted("two-phase-commit", "", "update")))
-        .contains("no recovery within", "asked about each every 100ms", "raise inquiry to 1m");
-    assertThat(run(BURST.formatted("two-phase-commit", "inquiry: 1m", "update")))
-        .contains("recovered within")
-        .doesNotContain("raise inquiry");
+  void inquiriesDoNotSustainTheOverloadOfABurst() throws IOException {
+    assertThat(run(BURST.formatted("two-phase-commit", "", "update"))).contains("recovered within");
+  }
+
+  /** The recovery phase has to outlast the pause between inquiries. */
+  @Test
+  void manyTransactionsInDoubtAreResolvedOnceTheCoordinatorIsBack() throws IOException {
+    String crash = "faults: [{ at: 7s, crash: { target: n1 } }]\n";
+    String burst = BURST.formatted("two-phase-commit", "", "update");
+
+    assertThat(run(burst.substring(0, burst.indexOf("checks:")) + crash)).startsWith("PASS");
   }
 
   @ParameterizedTest

@@ -30,7 +30,9 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.values.NodeId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A participant: it stores a shard of the keys, votes, and applies decisions. */
@@ -48,6 +50,11 @@ final class Participant implements Role<TwoPhaseMessage> {
 
   private final ParticipantReadQueue reads;
   private final TransactionTimeoutQueue inquiries;
+  private final InquiryBackOff backOff;
+
+  /** When each transaction in doubt was last voted on or asked about; never iterated. */
+  private final Map<Txid, Long> waitingSince = new HashMap<>();
+
   private final ParticipantGauges gauges;
 
   /** The coordinator with the highest term seen; earlier ones can no longer decide. */
@@ -60,11 +67,13 @@ final class Participant implements Role<TwoPhaseMessage> {
       List<NodeId> coordinators,
       TwoPhaseConfig config,
       TwoPhaseRules rules,
+      InquiryBackOff backOff,
       Optional<WorkflowTransactionMapper> workflow) {
     this.context = context;
     this.coordinators = coordinators;
     this.coordinator = coordinators.getFirst();
     this.rules = rules;
+    this.backOff = backOff;
     this.control = config.isolation().concurrencyControl(rules);
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.state = log.holdings();
@@ -260,6 +269,7 @@ final class Participant implements Role<TwoPhaseMessage> {
           }
         });
     inquiries.remind(branch.id());
+    waitingSince.put(branch.id(), context.nanoTime());
   }
 
   // Phase 2.
@@ -274,6 +284,7 @@ final class Participant implements Role<TwoPhaseMessage> {
       log.wal().whenDurable(() -> context.send(from, new Acknowledgement(id)));
     }
     inquiries.forget(id);
+    waitingSince.remove(id);
     reads.onFinished(id);
     if (commit) {
       release(id);
@@ -302,6 +313,12 @@ final class Participant implements Role<TwoPhaseMessage> {
    * coordinators and all other participants for the decision.
    */
   private void ask(Branch branch) {
+    Long since = waitingSince.get(branch.id());
+    long pause = backOff.pause(state.inDoubt().size()).toNanos();
+    if (since != null && context.nanoTime() - since < pause) {
+      return;
+    }
+    waitingSince.put(branch.id(), context.nanoTime());
     Inquiry inquiry = new Inquiry(branch.id());
     coordinators.forEach(each -> context.send(each, inquiry));
     for (NodeId other : branch.participants()) {

@@ -19,7 +19,8 @@ public final class TwoPhaseNode extends DurableNode<TwoPhaseMessage> {
       List<NodeId> coordinators,
       Shards shards,
       TwoPhaseConfig config,
-      TwoPhaseRules rules) {
+      TwoPhaseRules rules,
+      InquiryBackOff backOff) {
     super(
         context,
         coordinators.contains(context.self())
@@ -29,6 +30,7 @@ public final class TwoPhaseNode extends DurableNode<TwoPhaseMessage> {
                 coordinators,
                 config,
                 rules,
+                backOff,
                 WorkflowTransactionMapper.of(config, shards.participants())),
         FoundDamage::new);
   }

@@ -43,7 +43,12 @@ class CoordinatorDecisionTest {
   private TwoPhaseNode start() {
     TwoPhaseNode started =
         new TwoPhaseNode(
-            context, List.of(context.self()), new Shards(BOTH), CONFIG, new TwoPhaseRules());
+            context,
+            List.of(context.self()),
+            new Shards(BOTH),
+            CONFIG,
+            new TwoPhaseRules(),
+            InquiryBackOff.NONE);
     started.start();
     context.fakeDisk().completeSyncs();
     return started;

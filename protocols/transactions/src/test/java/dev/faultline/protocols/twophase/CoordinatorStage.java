@@ -54,7 +54,8 @@ final class CoordinatorStage {
   private TwoPhaseNode newLife() {
     Shards shards = new Shards(List.of(PARTICIPANT));
     TwoPhaseNode incarnation =
-        new TwoPhaseNode(context, coordinators, shards, config, new TwoPhaseRules());
+        new TwoPhaseNode(
+            context, coordinators, shards, config, new TwoPhaseRules(), InquiryBackOff.NONE);
     incarnation.start();
     return incarnation;
   }

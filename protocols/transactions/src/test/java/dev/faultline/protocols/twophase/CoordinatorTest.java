@@ -37,7 +37,8 @@ class CoordinatorTest {
             List.of(context.self()),
             new Shards(List.of(PARTICIPANT)),
             TwoPhaseConfig.DEFAULT,
-            new TwoPhaseRules());
+            new TwoPhaseRules(),
+            InquiryBackOff.NONE);
     node.start();
     return node;
   }

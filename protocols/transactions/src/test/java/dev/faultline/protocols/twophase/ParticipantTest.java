@@ -40,7 +40,8 @@ class ParticipantTest {
           List.of(COORDINATOR),
           new Shards(List.of(context.self(), OTHER)),
           TwoPhaseConfig.DEFAULT,
-          new TwoPhaseRules());
+          new TwoPhaseRules(),
+          InquiryBackOff.NONE);
 
   @BeforeEach
   void start() {
@@ -182,7 +183,8 @@ class ParticipantTest {
             List.of(COORDINATOR),
             new Shards(List.of(context.self(), OTHER)),
             TwoPhaseConfig.DEFAULT,
-            new TwoPhaseRules());
+            new TwoPhaseRules(),
+            InquiryBackOff.NONE);
 
     restarted.start();
 

@@ -26,6 +26,7 @@ import dev.faultline.protocols.transactions.commitment.LockWaitCollector;
 import dev.faultline.protocols.transactions.commitment.Shards;
 import dev.faultline.protocols.transactions.commitment.TransactionClient;
 import dev.faultline.protocols.twophase.DecisionLog;
+import dev.faultline.protocols.twophase.InquiryBackOff;
 import dev.faultline.protocols.twophase.TwoPhaseClientCodec;
 import dev.faultline.protocols.twophase.TwoPhaseConfig;
 import dev.faultline.protocols.twophase.TwoPhaseMessage;
@@ -53,21 +54,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Deploys coordinators and participants.
  *
  * @param placesOrders whether the run's clients use the workflow, if there is one
- * @param serviceTime the median time that a server of the run takes for a message
  */
 record TwoPhaseDeployment(
     DeploymentSpec<TwoPhaseMessage> spec,
     TwoPhaseConfig config,
+    TwoPhaseRules rules,
     List<NodeId> coordinators,
     Shards shards,
     Optional<WorkflowTransactionMapper> workflow,
-    boolean placesOrders,
-    Optional<Duration> serviceTime)
+    boolean placesOrders)
     implements DeclaredDeployment<TwoPhaseMessage>,
         RunDependentDeployment,
         ConsistencyGuarantees,
@@ -82,11 +83,20 @@ record TwoPhaseDeployment(
    * does not depend on time.
    */
   static TwoPhaseDeployment of(TwoPhaseConfig config, List<NodeId> servers, TwoPhaseRules rules) {
+    return of(config, servers, rules, InquiryBackOff.NONE, /* placesOrders= */ true);
+  }
+
+  private static TwoPhaseDeployment of(
+      TwoPhaseConfig config,
+      List<NodeId> servers,
+      TwoPhaseRules rules,
+      InquiryBackOff backOff,
+      boolean placesOrders) {
     List<NodeId> coordinators = List.copyOf(servers.subList(0, config.coordinators()));
     Optional<DecisionLog<?>> log = DecisionLog.of(config, coordinators);
     Shards shards = new Shards(servers.subList(config.coordinators(), servers.size()));
     Function<Context<TwoPhaseMessage>, Node<TwoPhaseMessage>> node =
-        context -> new TwoPhaseNode(context, coordinators, shards, config, rules);
+        context -> new TwoPhaseNode(context, coordinators, shards, config, rules, backOff);
     Optional<WorkflowTransactionMapper> workflow =
         WorkflowTransactionMapper.of(config, shards.participants());
     int mayStop = log.map(replicated -> replicated.system().budget().stopped()).orElse(0);
@@ -107,7 +117,7 @@ record TwoPhaseDeployment(
             .timeouts(
                 List.of(Waits.ofClients(config.clientRetry()), Waits.ofVotes(config.timeout())))
             .recovery(() -> {
-              Recovery usual = recovery(config, log, servers.size() - mayStop);
+              Recovery usual = recovery(config, backOff, log, servers.size() - mayStop);
               return workflow.map(own -> withSteps(usual, own)).orElse(usual);
             });
     workflow.ifPresent(own -> spec.timeouts(stepTimeouts(own)));
@@ -123,19 +133,19 @@ record TwoPhaseDeployment(
               }
             }));
     return new TwoPhaseDeployment(
-        spec, config, coordinators, shards, workflow, /* placesOrders= */ true, Optional.empty());
+        spec, config, rules, coordinators, shards, workflow, placesOrders);
   }
 
   @Override
   public Deployment<?> forRun(RunSettings run) {
-    return new TwoPhaseDeployment(
-        spec,
-        config,
-        coordinators,
-        shards,
-        workflow,
-        TwoPhaseProtocol.placesOrders(run),
-        run.service().map(time -> Duration.ofNanos(time.sample(RandomValues.atQuantile(0.5)))));
+    InquiryBackOff backOff =
+        run.service()
+            .map(time -> Duration.ofNanos(time.sample(RandomValues.atQuantile(0.5))))
+            .map(median -> new InquiryBackOff(median, shards.participants().size()))
+            .orElse(InquiryBackOff.NONE);
+    List<NodeId> servers =
+        Stream.concat(coordinators.stream(), shards.participants().stream()).toList();
+    return of(config, servers, rules, backOff, TwoPhaseProtocol.placesOrders(run));
   }
 
   /**
@@ -167,8 +177,6 @@ record TwoPhaseDeployment(
   public List<DiagnosticCollector> diagnosticCollectors(long warmUpNanos, long durationNanos) {
     List<DiagnosticCollector> collectors =
         new ArrayList<>(LockWaitCollector.of(config.locks(), warmUpNanos, durationNanos));
-    serviceTime.ifPresent(
-        time -> collectors.add(new InquiryOverloadCollector(config.inquiry(), time)));
     collectors.add(new SoleParticipantCollector(warmUpNanos, durationNanos));
     workflow.ifPresent(
         own -> collectors.add(new StepTimeoutCollector(own.plan(), /* runsLateSteps= */ false)));
@@ -245,7 +253,7 @@ record TwoPhaseDeployment(
    * ignores age, but aborts a transaction only if another has committed.
    */
   private static Recovery recovery(
-      TwoPhaseConfig config, Optional<DecisionLog<?>> log, int required) {
+      TwoPhaseConfig config, InquiryBackOff backOff, Optional<DecisionLog<?>> log, int required) {
     Duration wait = config.timeout().plus(config.inquiry()).plus(config.clientRetry());
     Duration turn = config.backOff().max().plus(config.timeout());
     Duration election =
@@ -259,7 +267,10 @@ record TwoPhaseDeployment(
             turn,
             required,
             Optional.empty());
-    return recovery.restingWithin(config.timeout().plus(config.inquiry()).multipliedBy(3));
+    Duration rest = config.timeout().plus(config.inquiry()).multipliedBy(3);
+    return recovery
+        .delayedBy(backOff.longestPause())
+        .restingWithin(rest.plus(backOff.longestPause()));
   }
 
   /**
