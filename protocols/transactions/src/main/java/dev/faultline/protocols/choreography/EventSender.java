@@ -30,9 +30,16 @@ final class EventSender {
   private final SortedMap<NodeId, Channel> channels = new TreeMap<>();
   private final TimerQueue<NodeId> timers;
 
+  /**
+   * The times of an unacknowledged event.
+   *
+   * @param since that of its {@link #deliver} call
+   * @param sentAt that of its latest transmission, or else {@code since}
+   */
+  private record Pending(long since, long sentAt) {}
+
   private final class Channel {
-    /** The unacknowledged events, each with the time of its {@link #deliver} call. */
-    final SequencedMap<Event, Long> unacknowledged = new LinkedHashMap<>();
+    final SequencedMap<Event, Pending> unacknowledged = new LinkedHashMap<>();
 
     /** The events for the next message. */
     final SequencedSet<Event> waiting = new LinkedHashSet<>();
@@ -65,7 +72,8 @@ final class EventSender {
   void deliver(NodeId to, Collection<Event> events) {
     Channel channel = channel(to);
     for (Event event : events) {
-      if (channel.unacknowledged.putIfAbsent(event, context.nanoTime()) == null) {
+      long now = context.nanoTime();
+      if (channel.unacknowledged.putIfAbsent(event, new Pending(now, now)) == null) {
         channel.waiting.add(event);
       }
     }
@@ -75,6 +83,10 @@ final class EventSender {
   private void send(NodeId to, Channel channel) {
     if (!channel.waiting.isEmpty() && channel.messages < MAX_IN_FLIGHT) {
       context.send(to, wrap.apply(List.copyOf(channel.waiting)));
+      for (Event event : channel.waiting) {
+        channel.unacknowledged.computeIfPresent(
+            event, (any, pending) -> new Pending(pending.since(), context.nanoTime()));
+      }
       channel.waiting.clear();
       channel.messages++;
       if (!timers.isSet(to)) {
@@ -86,7 +98,7 @@ final class EventSender {
   /** On a busy channel, the timer outlives the event for which it was set. */
   private void onTimer(NodeId to) {
     Channel channel = channel(to);
-    long waited = context.nanoTime() - channel.unacknowledged.firstEntry().getValue();
+    long waited = context.nanoTime() - channel.unacknowledged.firstEntry().getValue().sentAt();
     if (waited >= channel.timeoutNanos) {
       retransmit(to, channel);
     } else {
@@ -110,9 +122,9 @@ final class EventSender {
     channel.waiting.removeAll(events);
     channel.messages = Math.max(0, channel.messages - 1);
     for (Event event : events) {
-      Long since = channel.unacknowledged.remove(event);
-      if (since != null) {
-        channel.timeoutNanos = timeoutFor(context.nanoTime() - since);
+      Pending pending = channel.unacknowledged.remove(event);
+      if (pending != null) {
+        channel.timeoutNanos = timeoutFor(context.nanoTime() - pending.since());
       }
     }
     if (channel.unacknowledged.isEmpty()) {

@@ -202,4 +202,20 @@ class RedeliveryTest {
         .filter(name -> name.endsWith("idempotencyKey"))
         .toList();
   }
+
+  /** An event can wait for the window of its channel, and then for a round trip of 36 ms. */
+  @Test
+  void theTimeThatAnEventWaitsBeforeItIsSentCausesNoRedelivery() {
+    Run run =
+        run(
+            "",
+            "duration=10s",
+            "operations=null",
+            "network.latency=10ms..18ms",
+            "system.config.retry=40ms..400ms",
+            "workload.rate=200/s",
+            "workload.keys.count=5000");
+
+    assertThat(run.repeated()).isEmpty();
+  }
 }
