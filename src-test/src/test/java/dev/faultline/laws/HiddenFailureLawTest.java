@@ -89,6 +89,35 @@ class HiddenFailureLawTest {
     assertEnds(run(yaml.formatted(gate)), exit, words);
   }
 
+  /** Each restart takes about 0.4 % of the budget, and the partition causes four. */
+  @ParameterizedTest
+  @CsvSource({"1%, 2, the job was down for", "3%, 0, PASS"})
+  void anErrorBudgetCountsEveryRestartThatOneFaultCauses(String limit, int exit, String words)
+      throws IOException {
+    String yaml =
+        """
+        duration: 90s
+        system:
+          protocol: stream
+          nodes: { taskmanagers: 2 }
+          config:
+            flink:
+              parallelism.default: 2
+              execution.checkpointing.interval: 1s
+              execution.checkpointing.timeout: 2s
+              restart-strategy.type: fixed-delay
+              restart-strategy.fixed-delay.attempts: 20
+              restart-strategy.fixed-delay.delay: 10s
+            broker: { num.partitions: 2 }
+        workload: { clients: 2, rate: 10/s, keys: { count: 20 } }
+        slo: { availability: 99.9%% }
+        faults: [{ at: 20s, for: 40s, partition: { links: [[t1, t2]] } }]
+        checks: [{ errorBudget: '< %s' }]
+        """;
+
+    assertEnds(run(yaml.formatted(limit)), exit, words);
+  }
+
   @Test
   void aLimitOnLostWritesDoesNotCoverTheDowntimeOfAJobThatRecovers() throws IOException {
     String yaml =

@@ -9,6 +9,9 @@ import dev.faultline.values.NumberFormats;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /** A gate on the share of the {@link ErrorBudget} that each {@link Incident} uses. */
@@ -80,10 +83,27 @@ public record ErrorBudgetThreshold(Threshold threshold)
   @Override
   public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
-    long heldUp = loss.discardedAt().isEmpty() ? successesIn(loss.outageNanos(), ending) : 0;
+    NavigableSet<Long> starts = new TreeSet<>(List.of(Long.MAX_VALUE));
+    Incident.all(ending)
+        .filter(each -> each.faults().getFirst().fault().hasActed())
+        .forEach(each -> starts.add(each.span().from()));
     return Incident.all(ending)
-        .anyMatch(each ->
-            isExceededBy(budget.usedBy(each).operations() + each.discarded(loss) + heldUp, budget));
+        .anyMatch(each -> {
+          long from = each.span().from();
+          long heldUp = heldUp(loss, from, Objects.requireNonNull(starts.higher(from)), ending);
+          return isExceededBy(
+              budget.usedBy(each).operations() + each.discarded(loss) + heldUp, budget);
+        });
+  }
+
+  /** Counts the work that waited in a period, in which one fault can cause many outages. */
+  private static long heldUp(UnseenLoss loss, long from, long to, Ending ending) {
+    if (!loss.discardedAt().isEmpty()) {
+      return 0;
+    }
+    double share = loss.extent().shareBetween(from, to);
+    long measured = ending.readings().period().overlap(from, Math.min(to, ending.duration()));
+    return successesIn(Math.max(loss.outageNanos(), Math.round(share * (double) measured)), ending);
   }
 
   /** Estimates the successes in so much time from their mean rate. */
