@@ -83,9 +83,13 @@ record SweepConclusion(String sentence, boolean needsMoreSeeds, Optional<RankedF
       boolean areMisses =
           failed.stream()
               .allMatch(row -> row.point().scenario().expect() instanceof Expectation.Pass);
+      int undecided = unexpected(result, CheckStatus.UNDECIDED).size();
       return Optional.of(
           ofAll(failed.size(), result)
-              + (areMisses ? failing(failedChecks(failed.stream())) : " did not end as expected"));
+              + (areMisses ? failing(failedChecks(failed.stream())) : " did not end as expected")
+              + (undecided == 0
+                  ? ""
+                  : ", and " + NumberFormats.count(undecided) + " reached no verdict"));
     }
     return report
         .withErrors()
