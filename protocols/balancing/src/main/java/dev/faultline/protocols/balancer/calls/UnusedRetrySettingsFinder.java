@@ -28,7 +28,6 @@ public record UnusedRetrySettingsFinder(
             unless(repeats || calls.throttle().isEmpty(), needsRepeats, path + "throttle"),
             unless(repeats, "attempts above 1", path + "hedging.after"),
             calls.retries().stream().flatMap(this::checkRetries),
-            checkBelowDeadline("connectTimeout", calls.connectTimeout()),
             checkBelowDeadline("attemptTimeout", calls.attemptTimeout()),
             checkBelowDeadline("hedging.after", calls.hedging().map(HedgingPolicy::after)))
         .flatMap(each -> each);

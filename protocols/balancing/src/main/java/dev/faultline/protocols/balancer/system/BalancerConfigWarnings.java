@@ -49,6 +49,8 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
             checkRetries("clients", route.config().clientCalls())
                 .filter(any -> balancers.attemptTimeout().isEmpty()),
             checkRetries("balancers", balancers),
+            checkConnectTimeout("clients", route.config().clientCalls()),
+            checkConnectTimeout("balancers", balancers),
             checkHedging("clients", route.config().clientCalls()),
             checkHedging("balancers", balancers),
             checkEmptyHealth(),
@@ -149,6 +151,19 @@ record BalancerConfigWarnings(Route route, RunSettings run) {
                 "an attempt that gets no answer waits until the request's deadline, and is never retried; set "
                     + callers
                     + ".attemptTimeout"));
+  }
+
+  private Optional<ConfigProblem> checkConnectTimeout(String callers, CallSettings calls) {
+    return run.workload()
+        .map(load -> load.timeout())
+        .filter(deadline ->
+            calls.connectTimeout().filter(it -> it.compareTo(deadline) >= 0).isPresent())
+        .map(deadline ->
+            warning(
+                callers + ".connectTimeout",
+                "an attempt that cannot connect waits until the request's deadline of "
+                    + Durations.format(deadline)
+                    + ", and is never retried; set a shorter time"));
   }
 
   /** Warns if only {@code work} varies: it is the same in each attempt, so hedging cannot help. */
