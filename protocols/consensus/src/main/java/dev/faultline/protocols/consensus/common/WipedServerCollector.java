@@ -61,7 +61,7 @@ public final class WipedServerCollector implements DiagnosticCollector {
                 .of(node + " lost its disk, and ignores all requests until it is added again")
                 .withSubject(node.name())
                 .withRemedy(
-                    "while a quorum is left, use replace: { target: "
+                    "once it is up, and while a quorum is left, use replace: { target: "
                         + node
                         + ", by: "
                         + node
