@@ -51,10 +51,58 @@ class KnownAnswersTest {
   /** The recovery phase has to outlast the pause between inquiries. */
   @Test
   void manyTransactionsInDoubtAreResolvedOnceTheCoordinatorIsBack() throws IOException {
-    String crash = "faults: [{ at: 7s, crash: { target: n1 } }]\n";
-    String burst = BURST.formatted("two-phase-commit", "", "update");
+    String yaml =
+        """
+        duration: 3s
+        system: { protocol: two-phase-commit, nodes: 3, serviceTime: 8ms }
+        workload:
+          clients: 8
+          open: unlimited
+          timeout: 200ms
+          keys: { count: 4000 }
+          mix: { update: 100% }
+          arrivals:
+            curve: [{ at: 0s, rate: 3/s }, { at: 1s, rate: 3/s }, { at: 1s, rate: 200/s }, { at: 2s, rate: 200/s }, { at: 2s, rate: 3/s }]
+        faults: [{ at: 2500ms, crash: { target: n1 } }]
+        """;
 
-    assertThat(run(burst.substring(0, burst.indexOf("checks:")) + crash)).startsWith("PASS");
+    assertThat(run(yaml)).startsWith("PASS");
+  }
+
+  @Test
+  void aWriteThatGetsItsSessionAfterTheTimeoutDoesNotSustainAnOverload() throws IOException {
+    String config = "sessions: 10000, heartbeat: 100ms, electionTimeout: 1s..2s";
+
+    assertThat(run(BURST.formatted("raft", config, "put"))).contains("recovered within");
+  }
+
+  /** A client is idle for 5.5 s, so a timer that kept failing over would return to n1. */
+  @Test
+  void aClientWithSparseOperationsLeavesADeadServerForGood() throws IOException {
+    String yaml =
+        """
+        duration: 60s
+        system: { protocol: paxos, nodes: 3, config: { clientRetry: 1s } }
+        workload: { clients: 11, rate: 2/s, arrivals: constant, timeout: 1s, keys: { count: 500 } }
+        faults: [{ at: 10s, crash: { target: n1 } }]
+        checks: [{ availability: { atLeast: 92% } }]
+        """;
+
+    assertThat(run(yaml)).startsWith("PASS");
+  }
+
+  @Test
+  void aConnectTimeoutBeyondTheDeadlineIsNamed() throws IOException {
+    String yaml =
+        """
+        duration: 1s
+        system: { protocol: balancer, config: { balancers: { connectTimeout: %s } } }
+        workload: { clients: 2, rate: 20/s, timeout: 2s }
+        """;
+
+    assertThat(run(yaml.formatted("5s")))
+        .contains("cannot connect waits until the request's deadline");
+    assertThat(run(yaml.formatted("1s"))).doesNotContain("connectTimeout");
   }
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ public final class OperationLabels {
   private @Nullable String error;
   private boolean isRefused;
   private boolean hasEnded;
+  private boolean hasTimedOut;
 
   public OperationLabels() {}
 
@@ -84,5 +85,19 @@ public final class OperationLabels {
   @API(status = API.Status.INTERNAL)
   public void end() {
     hasEnded = true;
+  }
+
+  @API(status = API.Status.INTERNAL)
+  public void timeOut() {
+    hasTimedOut = true;
+  }
+
+  /**
+   * Returns whether the caller has given up. Unlike a deadline of its own, this does not make a
+   * client read its clock, which multiplies the states of an exhaustive search.
+   */
+  @API(status = API.Status.INTERNAL)
+  public boolean hasTimedOut() {
+    return hasTimedOut;
   }
 }

@@ -427,6 +427,7 @@ final class ClientDriver {
 
   private void onTimeout(Event event) {
     while (oldest != null && oldest.deadline <= engine.now()) {
+      oldest.labels.timeOut();
       if (oldest.scope != null) {
         oldest.scope.abandon();
       }

@@ -9,6 +9,7 @@ import dev.faultline.service.DecisionOperation;
 import dev.faultline.service.DecisionOperation.Propose;
 import dev.faultline.service.DecisionResult;
 import dev.faultline.service.DecisionResult.Decided;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import dev.faultline.workload.Client;
 import java.time.Duration;
@@ -38,12 +39,21 @@ public final class PaxosClient implements Client<PaxosMessage, DecisionOperation
 
   @Override
   public void invoke(DecisionOperation operation, Consumer<Outcome<DecisionResult>> whenDone) {
+    invoke(operation, Long.MAX_VALUE, new OperationLabels(), whenDone);
+  }
+
+  @Override
+  public void invoke(
+      DecisionOperation operation,
+      long timeoutNanos,
+      OperationLabels labels,
+      Consumer<Outcome<DecisionResult>> whenDone) {
     done = whenDone;
     open =
         switch (operation) {
           case Propose(String key, String value) -> new ClientRequest(key, value);
         };
-    retryLoop.ask(open);
+    retryLoop.ask(open, labels);
   }
 
   @Override

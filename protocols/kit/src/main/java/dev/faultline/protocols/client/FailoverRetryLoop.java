@@ -2,6 +2,7 @@ package dev.faultline.protocols.client;
 
 import dev.faultline.node.Context;
 import dev.faultline.node.Timer;
+import dev.faultline.servicelevel.OperationLabels;
 import dev.faultline.values.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,9 @@ public final class FailoverRetryLoop<M> {
   private boolean awaitingResponse;
 
   private @Nullable M request;
+
+  /** The labels of the request's operation, which tell whether it has timed out. */
+  private OperationLabels labels = new OperationLabels();
 
   /** Runs when a request from {@link #askOneServer} is abandoned; null for other requests. */
   private @Nullable Runnable abandon;
@@ -56,6 +60,12 @@ public final class FailoverRetryLoop<M> {
 
   /** Sends a new request, which replaces the open one. */
   public void ask(M message) {
+    ask(message, new OperationLabels());
+  }
+
+  /** Like {@link #ask(Object)}, for a request that is not retried once its operation times out. */
+  public void ask(M message, OperationLabels operation) {
+    labels = operation;
     abandon = null;
     redirects = 0;
     server = servers.first(server);
@@ -99,7 +109,17 @@ public final class FailoverRetryLoop<M> {
       servers.wasSilent(server);
       server = servers.next();
     }
-    send(request);
+    sendUnlessTimedOut(request);
+  }
+
+  /** Stops the timer too, or a server that was never asked would count as unresponsive. */
+  private void sendUnlessTimedOut(M message) {
+    if (labels.hasTimedOut()) {
+      awaitingResponse = false;
+      retry.cancel();
+    } else {
+      send(message);
+    }
   }
 
   /** Records a response from a server, to this request or an earlier one. */
@@ -155,7 +175,7 @@ public final class FailoverRetryLoop<M> {
       redirects++;
       servers.learnOf(leader);
       server = leader;
-      send(request);
+      sendUnlessTimedOut(request);
     }
   }
 

@@ -183,11 +183,16 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
   public void invoke(
       O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> whenDone) {
     labels = next;
-    Client.super.invoke(operation, timeoutNanos, next, whenDone);
+    subjects(operation).forEach(next::subject);
+    ask(operation, next, whenDone);
   }
 
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> whenDone) {
+    ask(operation, new OperationLabels(), whenDone);
+  }
+
+  private void ask(O operation, OperationLabels ofOperation, Consumer<Outcome<R>> whenDone) {
     latest = new RequestId(latest.session(), latest.number() + 1);
     // After an abandoned request, failover continues, so that it finds a live server in bounded
     // time.
@@ -198,7 +203,7 @@ public final class RpcClient<M, O, R> implements Client<M, O, R> {
     done = whenDone;
     M message = request.apply(latest, operation);
     if (failsOver.test(operation)) {
-      retryLoop.ask(message);
+      retryLoop.ask(message, ofOperation);
     } else {
       retryLoop.askOneServer(message, attempts, () -> finish(new Outcome.Unknown<>()));
     }

@@ -110,8 +110,8 @@ public final class KvClient<M> implements Client<M, KvOperation, KvResult> {
       long timeoutNanos,
       OperationLabels labels,
       Consumer<Outcome<KvResult>> whenDone) {
-    client.reportErrorsTo(labels);
-    Client.super.invoke(operation, timeoutNanos, labels, whenDone);
+    subjects(operation).forEach(labels::subject);
+    client.invoke(operation, timeoutNanos, labels, whenDone);
   }
 
   @Override

@@ -85,6 +85,9 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
   private Consumer<Outcome<R>> done = outcome -> {};
   private OperationLabels labels = new OperationLabels();
 
+  /** False for a caller that needs its command finished, however long that takes. */
+  private boolean stopsAtTimeout;
+
   /**
    * The request in progress.
    *
@@ -140,28 +143,45 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
 
   @Override
   public void invoke(O operation, Consumer<Outcome<R>> whenDone) {
+    stopsAtTimeout = false;
+    startOperation(operation, whenDone);
+  }
+
+  /** Starts an operation that is not retried once it has timed out. */
+  @Override
+  public void invoke(
+      O operation,
+      long operationTimeoutNanos,
+      OperationLabels next,
+      Consumer<Outcome<R>> whenDone) {
+    labels = next;
+    stopsAtTimeout = true;
+    startOperation(operation, whenDone);
+  }
+
+  private void startOperation(O operation, Consumer<Outcome<R>> whenDone) {
     sequence++;
     timeoutNanos = timeouts.min().toNanos();
     done = whenDone;
     anywhere = readsAnywhere && wire.isRead(operation);
     NodeId wanted = anywhere ? servers.any(context.random()) : leader;
     switchTo(servers.first(wanted));
-    M message = begin(operation);
+    Request<M, O> request = open(operation);
+    send(request);
     probed = null;
     if (!server.equals(wanted)) {
-      probe(wanted, message);
+      probe(wanted, request.message());
     }
   }
 
-  /** Sends the operation, or first a session registration if a write needs one. */
-  private M begin(O operation) {
+  /** Opens the request for the operation, or first for a session if a write needs one. */
+  private Request<M, O> open(O operation) {
     Session session = opened == null ? ownSession : opened;
     boolean mayNeedSession = opened == null && !wire.isRead(operation);
     M opening = mayNeedSession ? wire.openSession(ownSession, sequence) : null;
     M message = opening == null ? wire.request(session, sequence, operation) : opening;
     open = new Request<>(session, sequence, operation, message);
-    send(open);
-    return message;
+    return open;
   }
 
   @Override
@@ -187,7 +207,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
         labels.clearError();
         opened = answer.opened();
         switchTo(from);
-        begin(request.operation());
+        sendUnlessTimedOut(open(request.operation()));
       }
       case Expired expired -> {
         labels.error("SessionExpired");
@@ -212,7 +232,7 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     if (leading.isPresent() && !servers.isSilent(leading.get())) {
       hintsInARow++;
       switchTo(leading.get());
-      send(request);
+      sendUnlessTimedOut(request);
     } else if (awaitingResponse && from.equals(server)) {
       awaitingResponse = false;
       labels.error("NotLeader");
@@ -258,7 +278,17 @@ public final class LogClient<M, O, R> implements Client<M, O, R> {
     }
     hintsInARow = 0;
     switchTo(servers.next());
-    send(open);
+    sendUnlessTimedOut(open);
+  }
+
+  /** Stops the timer too, or a server that was never asked would count as unresponsive. */
+  private void sendUnlessTimedOut(Request<M, O> request) {
+    if (stopsAtTimeout && labels.hasTimedOut()) {
+      awaitingResponse = false;
+      retry.cancel();
+    } else {
+      send(request);
+    }
   }
 
   private void send(Request<M, O> request) {

@@ -45,8 +45,6 @@ public final class PrimaryBackupClient
 
   private Session session;
   private long number;
-  private long invokedAt;
-  private long timeoutNanos;
   private @Nullable Call pending;
 
   private static final class Route {
@@ -63,6 +61,7 @@ public final class PrimaryBackupClient
 
   private static final class Call {
     private final Command command;
+    private final OperationLabels labels;
     private final Consumer<Outcome<KvResult>> done;
 
     /** Whether any server may have received the request. */
@@ -70,7 +69,8 @@ public final class PrimaryBackupClient
 
     private @Nullable NodeId standIn;
 
-    Call(Command command, Consumer<Outcome<KvResult>> done) {
+    Call(Command command, OperationLabels labels, Consumer<Outcome<KvResult>> done) {
+      this.labels = labels;
       this.command = command;
       this.done = done;
     }
@@ -122,9 +122,8 @@ public final class PrimaryBackupClient
     }
     route.writes += operation instanceof KvOperation.Get ? 0 : 1;
     number++;
-    this.invokedAt = context.nanoTime();
-    this.timeoutNanos = timeoutNanos;
-    pending = new Call(new Command(new WriteId(session, group, route.writes), operation), done);
+    pending =
+        new Call(new Command(new WriteId(session, group, route.writes), operation), labels, done);
     if (config.whenUnreachable() == PrimaryBackupConfig.Unreachable.DIVERGE
         && !pending.command.isRead()) {
       context.report(new WriteOrderFact.Issued(pending.command.id()));
@@ -171,10 +170,7 @@ public final class PrimaryBackupClient
 
   private void retry() {
     // Probes differ from the request, so the simulator would not discard them.
-    if (context.nanoTime() - invokedAt >= timeoutNanos) {
-      return;
-    }
-    if (pending == null) {
+    if (pending == null || pending.labels.hasTimedOut()) {
       return;
     }
     if (!pending.sent && config.whenUnreachable() == PrimaryBackupConfig.Unreachable.REFUSE) {

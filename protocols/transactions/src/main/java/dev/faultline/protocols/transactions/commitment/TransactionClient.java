@@ -42,8 +42,6 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   private OperationLabels labels = new OperationLabels();
   private long incarnation;
   private long number;
-  private long invokedAt;
-  private long timeoutNanos;
   private @Nullable Open<O, R> open;
 
   private record Open<O, R>(O operation, Request request, Consumer<Outcome<R>> done) {}
@@ -95,8 +93,6 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
   public void invoke(
       O operation, long timeoutNanos, OperationLabels next, Consumer<Outcome<R>> done) {
     labels = next;
-    this.invokedAt = context.nanoTime();
-    this.timeoutNanos = timeoutNanos;
     number++;
     context.report(new RequestStarted(new Session(context.self(), incarnation), number));
     Request request =
@@ -105,7 +101,7 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
       labels.subject(participantSets.of(shards.holdersOf(request.items())));
     }
     open = new Open<>(operation, request, done);
-    retryLoop.ask(wire.request(request));
+    retryLoop.ask(wire.request(request), labels);
   }
 
   @Override
@@ -133,11 +129,6 @@ public final class TransactionClient<M, O, R> implements Client<M, O, R> {
               from,
               /* tookEffect= */ false,
               translation.failure(current.operation(), failed.step(), failed.timedOut()));
-      // The retry would differ from the request by its age, so the simulator would not discard it.
-      case Busy busy when context.nanoTime() - invokedAt >= timeoutNanos -> {
-        retryLoop.answered(from);
-        open = null;
-      }
       case Busy busy -> {
         labels.error("Aborted");
         Request again = current.request().withAgeIfAbsent(busy.age());
