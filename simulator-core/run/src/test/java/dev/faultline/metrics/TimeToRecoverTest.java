@@ -193,4 +193,15 @@ class TimeToRecoverTest {
             warning(timeToRecover("< 1s"), run(failing(1000, 1300), failing(4000, 4300)).ending()))
         .isEmpty();
   }
+
+  /** The last two dips are half a second apart, and follow 2.5 s of normal service. */
+  @Test
+  void inANoisyRunAGroupOfLateDipsIsTimedFromItsOwnStart() {
+    Behaviour[] dips = {failing(3000, 3500), failing(6000, 6300), failing(6800, 7100)};
+    Ending quiet = run().crash(3000, 9000, dips).ending();
+    Ending noisy = run(failing(1000, 1300)).crash(3000, 9000, dips).ending();
+
+    assertThat(why(timeToRecover("< 1s"), quiet)).contains("recovery after 4.102s (from 3s");
+    assertThat(why(timeToRecover("< 1s"), noisy)).contains("recovery after 1.102s (from 6s");
+  }
 }
