@@ -259,6 +259,25 @@ class LeadTest {
   }
 
   /**
+   * Ten seeds without overlap differ by 3.8 standard errors. That suffices for one of 19 pairs, but
+   * the ends of 20 systems are selected from 190.
+   */
+  @Test
+  void theEndsOfASeriesAreCorrectedForAllItsPairs() {
+    assertThat(lead(barelyDisjointEnds(5))).startsWith("a has a lower p99");
+    assertThat(lead(barelyDisjointEnds(20))).isEqualTo(NONE);
+  }
+
+  /** Returns evenly spaced systems, from a p99 of 100 to 109 up to one of 110 to 119. */
+  private static List<List<Sample>> barelyDisjointEnds(int systems) {
+    return IntStream.range(0, systems)
+        .mapToDouble(system -> 100 + 10.0 * system / (systems - 1))
+        .mapToObj(
+            least -> p99(true, IntStream.range(0, 10).mapToDouble(seed -> least + seed).toArray()))
+        .toList();
+  }
+
+  /**
    * Returns systems with a log-normal p99, whose median grows by a factor from each to the next.
    */
   private static List<List<Sample>> series(
