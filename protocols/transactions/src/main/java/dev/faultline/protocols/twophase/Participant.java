@@ -52,8 +52,8 @@ final class Participant implements Role<TwoPhaseMessage> {
   private final TransactionTimeoutQueue inquiries;
   private final InquiryBackOff backOff;
 
-  /** When each transaction in doubt was last voted on or asked about; never iterated. */
-  private final Map<Txid, Long> waitingSince = new HashMap<>();
+  /** The wait of each transaction in doubt; never iterated. */
+  private final Map<Txid, Wait> waits = new HashMap<>();
 
   private final ParticipantGauges gauges;
 
@@ -61,6 +61,13 @@ final class Participant implements Role<TwoPhaseMessage> {
   private NodeId coordinator;
 
   private long coordinatorTerm;
+
+  /**
+   * The times of a wait for a decision.
+   *
+   * @param askedAt that of the latest inquiry, or else {@code since}
+   */
+  private record Wait(long since, long askedAt) {}
 
   Participant(
       Context<TwoPhaseMessage> context,
@@ -269,7 +276,7 @@ final class Participant implements Role<TwoPhaseMessage> {
           }
         });
     inquiries.remind(branch.id());
-    waitingSince.put(branch.id(), context.nanoTime());
+    waits.put(branch.id(), new Wait(context.nanoTime(), context.nanoTime()));
   }
 
   // Phase 2.
@@ -284,7 +291,7 @@ final class Participant implements Role<TwoPhaseMessage> {
       log.wal().whenDurable(() -> context.send(from, new Acknowledgement(id)));
     }
     inquiries.forget(id);
-    waitingSince.remove(id);
+    waits.remove(id);
     reads.onFinished(id);
     if (commit) {
       release(id);
@@ -301,11 +308,22 @@ final class Participant implements Role<TwoPhaseMessage> {
         .ifPresent(branch -> {
           inquiries.remind(id);
           switch (rules.whenInDoubt()) {
-            case ASK -> ask(branch);
+            case ASK -> askIfDue(branch);
             case ABORT -> finish(context.self(), id, false, Optional.empty());
             case WAIT -> {}
           }
         });
+  }
+
+  private void askIfDue(Branch branch) {
+    long now = context.nanoTime();
+    Wait wait = waits.get(branch.id());
+    if (wait == null
+        || now - wait.askedAt()
+            >= backOff.pauseNanos(state.inDoubt().size(), wait.askedAt() - wait.since())) {
+      waits.put(branch.id(), new Wait(wait == null ? now : wait.since(), now));
+      ask(branch);
+    }
   }
 
   /**
@@ -313,12 +331,6 @@ final class Participant implements Role<TwoPhaseMessage> {
    * coordinators and all other participants for the decision.
    */
   private void ask(Branch branch) {
-    Long since = waitingSince.get(branch.id());
-    long pause = backOff.pause(state.inDoubt().size()).toNanos();
-    if (since != null && context.nanoTime() - since < pause) {
-      return;
-    }
-    waitingSince.put(branch.id(), context.nanoTime());
     Inquiry inquiry = new Inquiry(branch.id());
     coordinators.forEach(each -> context.send(each, inquiry));
     for (NodeId other : branch.participants()) {

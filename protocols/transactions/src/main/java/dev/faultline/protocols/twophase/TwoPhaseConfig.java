@@ -49,7 +49,7 @@ public record TwoPhaseConfig(
         Duration timeout,
     @About(
             "How long a participant is in doubt before it asks for the decision, and between"
-                + " such inquiries; above 0. On a slow network the default is three round trips,"
+                + " such inquiries; above 0. With a serviceTime, inquiries back off so that they do not overload the coordinator. On a slow network the default is three round trips,"
                 + " because a participant that is asked before it has voted aborts.")
         Duration inquiry,
     @About("How long a client backs off before it retries an aborted transaction.")
