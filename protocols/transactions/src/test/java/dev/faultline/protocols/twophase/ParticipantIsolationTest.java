@@ -42,6 +42,7 @@ class ParticipantIsolationTest {
         List.of(COORDINATOR),
         ConfigOverrides.with(config, "compactEvery", Optional.of(compactEvery)),
         new TwoPhaseRules(),
+        InquiryBackOff.NONE,
         Optional.empty());
   }
 

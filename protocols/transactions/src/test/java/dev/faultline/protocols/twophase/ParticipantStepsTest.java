@@ -42,7 +42,12 @@ class ParticipantStepsTest {
       WorkflowTransactionMapper.of(CONFIG, List.of(context.self())).orElseThrow();
   private final Participant participant =
       new Participant(
-          context, List.of(COORDINATOR), CONFIG, new TwoPhaseRules(), Optional.of(workflow));
+          context,
+          List.of(COORDINATOR),
+          CONFIG,
+          new TwoPhaseRules(),
+          InquiryBackOff.NONE,
+          Optional.of(workflow));
   private List<Item> items = workflow.items(new Order("ann", "x"));
 
   private List<TwoPhaseMessage> deliver(TwoPhaseMessage message, long thenMillis) {
