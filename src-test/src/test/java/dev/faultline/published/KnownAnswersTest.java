@@ -91,20 +91,6 @@ class KnownAnswersTest {
     assertThat(run(yaml)).startsWith("PASS");
   }
 
-  @Test
-  void aConnectTimeoutBeyondTheDeadlineIsNamed() throws IOException {
-    String yaml =
-        """
-        duration: 1s
-        system: { protocol: balancer, config: { balancers: { connectTimeout: %s } } }
-        workload: { clients: 2, rate: 20/s, timeout: 2s }
-        """;
-
-    assertThat(run(yaml.formatted("5s")))
-        .contains("cannot connect waits until the request's deadline");
-    assertThat(run(yaml.formatted("1s"))).doesNotContain("connectTimeout");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"raft", "multi-paxos"})
   void aDeadServerDoesNotBlockLaterCommands(String protocol) throws IOException {

@@ -59,7 +59,6 @@ class WarningsTest {
           routing: { zoneMinHosts: 6 }                     | routing.zoneMinHosts
           clients: { budget: {} }                          | clients.budget
           clients: { throttle: {} }                        | clients.throttle
-          clients: { connectTimeout: 1h }                  | clients.connectTimeout
           clients: { attemptTimeout: 1h }                  | clients.attemptTimeout
           clients: { retries: { host: any } }              | clients.retries.host
           clients: { retries: { attempts: 1, on: [error] } } | clients.retries
@@ -95,6 +94,17 @@ class WarningsTest {
             warnings(
                 "calm", "workload.timeout=1s", "system.config.clients.attemptTimeout=" + timeout))
         .hasSize(warnings);
+  }
+
+  @Test
+  void aConnectTimeoutThatReachesTheDeadlinePreventsRetries() {
+    String timeout = "system.config.clients.connectTimeout=";
+
+    assertThat(warnings("calm", "workload.timeout=1s", timeout + "999ms")).isEmpty();
+    assertThat(warnings("calm", "workload.timeout=1s", timeout + "1s"))
+        .singleElement()
+        .asString()
+        .contains("cannot connect waits until the request's deadline of 1s");
   }
 
   @Test
