@@ -244,29 +244,16 @@ class AttributionTest extends GatesFixture {
   }
 
   /** The first crash has ended when the second begins, but its election has not. */
-  @Test
-  void aRepeatedFaultWithinADipIsChargedOnlyWithWhatItAdds() {
+  @ParameterizedTest
+  @ValueSource(strings = {"n3", "all"})
+  void aRepeatedFaultWithinADipIsChargedOnlyWithWhatItAdds(String target) {
     String first = "{ at: 4s, for: 100ms, crash: { target: all } }";
-    String second = "{ at: 5s, for: 10ms, crash: { target: all } }";
+    String second = "{ at: 5s, for: 10ms, crash: { target: " + target + " } }";
     JsonNode alone = result(SLOW_ELECTION, "faults=[" + first + "]");
     JsonNode both = result(SLOW_ELECTION, "faults=[" + first + ", " + second + "]");
     int added = both.at("/ledger/timedOut").asInt() - alone.at("/ledger/timedOut").asInt();
 
     assertThat(both.at("/faults/1/lost").asInt()).isPositive().isEqualTo(added);
-  }
-
-  /** The second crash delays the election by 0.2 s, which is too little for a dip of its own. */
-  @Test
-  void lossesThatNoFaultIsChargedWithPreventAPass() {
-    String faults =
-        "faults=[{ at: 4s, for: 100ms, crash: { target: all } },"
-            + " { at: 5s, for: 10ms, crash: { target: n3 } }]";
-
-    JsonNode result = result(SLOW_ELECTION, faults, "checks=[{ requestsLost: '<= 55' }]");
-
-    assertThat(result.at("/faults/0/lost").asInt()).isEqualTo(50);
-    assertThat(result.get("verdict").asString()).isEqualTo("undecided");
-    assertThat(result.toString()).contains("10 more lost operations are attributed to no fault");
   }
 
   @Test

@@ -103,10 +103,11 @@ class CompleteResultsTest {
         .allMatch(line -> line.startsWith("::error title=case"));
   }
 
+  /** With several jobs, the other scenario's run could be what exhausts the heap. */
   @ParameterizedTest
   @CsvSource({
     "run, 70",
-    "run short.yaml, 70",
+    "run --jobs=1 short.yaml, 70",
     "compare --with=network.loss=1%, 70",
     "run --set=expect=violation, 1"
   })

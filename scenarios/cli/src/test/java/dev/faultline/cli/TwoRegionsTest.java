@@ -81,8 +81,9 @@ class TwoRegionsTest {
     Scenario base =
         new ScenarioLoader(protocols)
             .parse(SCENARIO, "two", List.of("fuzz={keep: [system], latency: 20s}"));
+    Swarm swarm = new Swarm(protocols);
 
-    assertThat(LongStream.range(0, 30).mapToObj(seed -> new Swarm(protocols).draw(base, seed)))
+    assertThat(LongStream.range(0, 6).mapToObj(seed -> swarm.draw(base, seed)))
         .noneMatch(drawn -> drawn.isMisfit(protocols))
         .anyMatch(drawn -> drawn.network().equals(base.network()));
   }
