@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class FailureOutputTest {
   private static final String CHECK = "(raft/one-vote-per-term)";
-  private static final int MAX_LINES = 16;
+  private static final int MAX_LINES = 17;
 
   private Terminal terminal;
 
@@ -47,7 +47,8 @@ class FailureOutputTest {
     Screen explained = terminal.type("explain", minimal);
 
     assertThat(found.lines()).hasSizeLessThanOrEqualTo(MAX_LINES);
-    assertThat(found.lines().getFirst())
+    // Only a campaign knows which settings it has drawn.
+    assertThat(found.lines().getFirst().replace(" (with drawn settings)", ""))
         .startsWith("VIOLATION  ")
         .endsWith(CHECK)
         .isEqualTo(run.lines().getFirst())
