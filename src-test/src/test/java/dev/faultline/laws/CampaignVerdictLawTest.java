@@ -98,14 +98,14 @@ class CampaignVerdictLawTest {
             "--set",
             expected,
             "--set",
-            "system.flaw=R04",
+            "system.flaw=R13",
             "--seeds",
-            "23..23",
+            "2..4",
             "--no-shrink",
             "--no-files");
 
     assertThat(withBug.exit()).isOne();
-    assertThat(withBug.output()).containsPattern("VIOLATION +term \\d+ has two leaders");
+    assertThat(withBug.output()).containsPattern("VIOLATION .* lowered the match index");
   }
 
   @ParameterizedTest
