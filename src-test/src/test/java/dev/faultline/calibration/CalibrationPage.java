@@ -28,7 +28,7 @@ public final class CalibrationPage {
       about one interval in twenty misses by chance. After a warm-up each seed has 50 000 requests, 100 000 with several workers,
       and 400 000 at ρ = 0.9. No figure depends on the machine.
 
-      `CalibrationTest` holds each row to its tolerance; most rows of queues and balancers run only [every night](../../src-test/README.md#nightly-tests).
+      `CalibrationTest` holds each row to its tolerance; all but a sample run only [every night](../../src-test/README.md#nightly-tests).
 
       ## One server
 

@@ -37,7 +37,7 @@ class CalibrationTest {
         .flatMap(List::stream);
   }
 
-  @Tag("system")
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("figures")
   void metricsOfOtherSystemsAgreeWithTheory(Figure figure) {

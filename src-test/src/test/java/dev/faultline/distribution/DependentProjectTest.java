@@ -34,7 +34,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Somebody else's project, built with Maven on a machine that has only what we installed there. */
-@Tag("system")
+@Tag("nightly")
 @Execution(ExecutionMode.SAME_THREAD) // The builds share a local repository.
 class DependentProjectTest {
 
@@ -113,7 +113,6 @@ class DependentProjectTest {
   }
 
   @Test
-  @Tag("nightly")
   void theSpringTemplatePassesAndItsThreeBugsFail() throws Exception {
     Path project = folder.resolve("my-shop");
     assertThat(InProcess.run("new", "program", project.toString(), "--spring").exit()).isZero();
@@ -122,7 +121,6 @@ class DependentProjectTest {
   }
 
   @Test
-  @Tag("nightly")
   void theJpaTemplatePassesAndItsThreeBugsFail() throws Exception {
     Path project = folder.resolve("my-jpa-shop");
     assertThat(InProcess.run("new", "program", project.toString(), "--spring", "--jpa").exit())
@@ -142,7 +140,6 @@ class DependentProjectTest {
   }
 
   @Test
-  @Tag("nightly")
   void theOtherBuildsOfRelease110PassWithOnlyTheirVersionChanged() throws Exception {
     machine.maven(releasedProject("my-store"), "test");
     assertPassesItsFourTests(releasedProject("my-shop"));

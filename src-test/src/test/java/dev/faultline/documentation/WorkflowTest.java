@@ -116,6 +116,7 @@ class WorkflowTest {
     assertThat(runCommands().output()).contains("raft-calm: no violation in 2 seeds");
   }
 
+  @Tag("nightly")
   @Test
   void theSlurmArrayRunsAndMerges() throws IOException, InterruptedException {
     bash(SBATCH + read("docs/examples/slurm-array.sh"), Map.of("BASE_SEED", "first"));

@@ -73,10 +73,21 @@ class RecoveryBoundsTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
+  void aFewDrawnSettingsAreNoViolation(Subject subject) {
+    assertRecovers(subject, 2);
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("subjects")
   void drawnSettingsAreNoViolation(Subject subject) {
+    assertRecovers(subject, DRAWS);
+  }
+
+  private void assertRecovers(Subject subject, int draws) {
     int recovered = 0;
     // Most draws of a large system exceed the bound on events, so it may need further ones.
-    for (int seed = 1; seed <= DRAWS || (recovered == 0 && seed <= 5 * DRAWS); seed++) {
+    for (int seed = 1; seed <= draws || (recovered == 0 && seed <= 5 * DRAWS); seed++) {
       List<String> overrides = draw(subject, seed);
       RunResult result = run(load(subject, overrides));
 

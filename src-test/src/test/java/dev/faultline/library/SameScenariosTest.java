@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What Raft copes with, Multi-Paxos does, and what is too much for the one is for the other: the
  * scenarios differ in the protocol's name alone.
  */
-@Tag("system")
+@Tag("nightly")
 class SameScenariosTest {
   private static final Path RAFT =
       Path.of(System.getProperty("faultline.root", ".")).resolve("scenarios/library/raft");

@@ -85,7 +85,7 @@ class ScoreCommandTest {
     assertThat(json.get("correct").get(1).get("strategy").asString()).isEqualTo("coverage");
   }
 
-  @Tag("system")
+  @Tag("nightly")
   @Test
   @DisplayName("but for times, the number of jobs makes no difference")
   void jobs() {

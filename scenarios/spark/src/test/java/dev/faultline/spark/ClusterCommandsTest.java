@@ -84,6 +84,7 @@ class ClusterCommandsTest {
     return found;
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(
       strings = {"--stop-after=40 --strategy=pct", "--stop-after=1 --base-seed=" + Long.MAX_VALUE})

@@ -127,6 +127,7 @@ class SparkSubmitTest {
     }
   }
 
+  @Tag("nightly")
   @Test
   void aSweepOfALibraryScenarioIsThatOfOneMachine() throws Exception {
     // Without -v, the lines of progress depend on the time taken.

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ManySubjectsTest {
   private static final long SECOND = 1_000_000_000;
 
+  @Tag("nightly")
   @Test
-  @Tag("system")
   void tenThousandSubjectsAndAMillionOperationsFitIn512Megabytes(@TempDir Path folder)
       throws IOException, InterruptedException {
     Path output = folder.resolve("output.txt");

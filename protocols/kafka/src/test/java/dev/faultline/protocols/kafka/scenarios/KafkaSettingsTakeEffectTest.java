@@ -126,6 +126,7 @@ class KafkaSettingsTakeEffectTest {
         situation("broker.leader.imbalance.check.interval.seconds=3"));
   }
 
+  @Tag("nightly")
   @Test
   void eachSettingChangesSomeRun() {
     List<SettingExperiment> situations = situations();
