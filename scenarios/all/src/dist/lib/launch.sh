@@ -183,7 +183,7 @@ faultline_train() {
   faultline_record "$faultline_lock/cache-short" "$faultline_diagnostic -XX:-AOTRecordTraining" \
     --help + show "$1" + validate "$1" &
   faultline_record "$faultline_lock/cache" '' \
-    fuzz "$1" --set system.flaw=R04 --seeds 2..20 --stop-after 1 --shrink-runs 50 --no-likelihood --no-canary \
+    fuzz "$1" --set system.flaw=R04 --seeds 30..60 --stop-after 1 --shrink-runs 50 --no-likelihood --no-canary \
     --jobs 1 --out "$faultline_lock/out" + \
     run "$1" --out "$faultline_lock/out" || true
   wait

@@ -139,7 +139,7 @@ class ActionTest {
   @Test
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";
-    String flawed = "--set system.flaw=R04 --seeds 2..20 --stop-after 1" + QUICK;
+    String flawed = "--set system.flaw=R04 --seeds 30..60 --stop-after 1" + QUICK;
     Map<String, String> otherSeed =
         Map.of("scenarios", scenario, "options", "--set system.flaw=R04 --seeds 1" + QUICK);
 
