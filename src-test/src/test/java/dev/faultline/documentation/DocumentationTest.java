@@ -31,6 +31,11 @@ class DocumentationTest {
 
   private static final Path README = Page.ROOT.resolve("README.md");
 
+  /** These take longer than all other pages together, so only the nightly test follows them. */
+  private static final Pattern SLOW_GUIDES =
+      Pattern.compile(
+          "docs/guides/(comparing|replicating-a-protocol|writing-a-protocol|your-architecture).md");
+
   /** What a snippet of a scenario leaves out. */
   private static final String SYSTEM = "system: { protocol: raft, nodes: 5 }\n";
 
@@ -43,7 +48,9 @@ class DocumentationTest {
   @DisplayName("each page's files and commands do what it says")
   Stream<DynamicTest> pages() throws IOException {
     // The README has a test of its own, and TranslationTest compares the Chinese one with it.
-    return follow(name -> !name.startsWith("README."), UPDATE ? Scope.UPDATE : Scope.QUICK);
+    return follow(
+        name -> !name.startsWith("README.") && (UPDATE || !SLOW_GUIDES.matcher(name).matches()),
+        UPDATE ? Scope.UPDATE : Scope.QUICK);
   }
 
   @Tag("system")

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * user is warned, or every other value is refused. A setting that is said to have no effect has
  * none. {@code -Dfaultline.settings.only=REGEX} selects protocols.
  */
-@Tag("system")
+@Tag("nightly")
 class SettingsTakeEffectTest {
 
   /** Short, with enough load and faults that timeouts expire, batches fill and servers catch up. */
