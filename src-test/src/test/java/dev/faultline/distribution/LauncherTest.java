@@ -102,6 +102,7 @@ class LauncherTest {
         .doesNotContain(ESCAPE);
   }
 
+  @Tag("nightly")
   @Test
   @DisplayName("the class caches hold what the commands need, also after the package was moved")
   void classCaches() throws Exception {
