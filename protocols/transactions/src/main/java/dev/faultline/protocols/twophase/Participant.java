@@ -30,9 +30,7 @@ import dev.faultline.protocols.twophase.TwoPhaseMessage.StepEnded;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Timestamped;
 import dev.faultline.protocols.twophase.TwoPhaseMessage.Yes;
 import dev.faultline.values.NodeId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A participant: it stores a shard of the keys, votes, and applies decisions. */
@@ -50,24 +48,13 @@ final class Participant implements Role<TwoPhaseMessage> {
 
   private final ParticipantReadQueue reads;
   private final TransactionTimeoutQueue inquiries;
-  private final InquiryBackOff backOff;
-
-  /** The wait of each transaction in doubt; never iterated. */
-  private final Map<Txid, Wait> waits = new HashMap<>();
-
+  private final InquiryRateLimiter inquiryLimiter;
   private final ParticipantGauges gauges;
 
   /** The coordinator with the highest term seen; earlier ones can no longer decide. */
   private NodeId coordinator;
 
   private long coordinatorTerm;
-
-  /**
-   * The times of a wait for a decision.
-   *
-   * @param askedAt that of the latest inquiry, or else {@code since}
-   */
-  private record Wait(long since, long askedAt) {}
 
   Participant(
       Context<TwoPhaseMessage> context,
@@ -80,7 +67,7 @@ final class Participant implements Role<TwoPhaseMessage> {
     this.coordinators = coordinators;
     this.coordinator = coordinators.getFirst();
     this.rules = rules;
-    this.backOff = backOff;
+    this.inquiryLimiter = new InquiryRateLimiter(backOff);
     this.control = config.isolation().concurrencyControl(rules);
     this.log = new ParticipantLog(context.disk(), config.compactEvery().orElse(0));
     this.state = log.holdings();
@@ -276,7 +263,7 @@ final class Participant implements Role<TwoPhaseMessage> {
           }
         });
     inquiries.remind(branch.id());
-    waits.put(branch.id(), new Wait(context.nanoTime(), context.nanoTime()));
+    inquiryLimiter.startWaiting(branch.id(), context.nanoTime());
   }
 
   // Phase 2.
@@ -291,7 +278,7 @@ final class Participant implements Role<TwoPhaseMessage> {
       log.wal().whenDurable(() -> context.send(from, new Acknowledgement(id)));
     }
     inquiries.forget(id);
-    waits.remove(id);
+    inquiryLimiter.forget(id);
     reads.onFinished(id);
     if (commit) {
       release(id);
@@ -316,12 +303,7 @@ final class Participant implements Role<TwoPhaseMessage> {
   }
 
   private void askIfDue(Branch branch) {
-    long now = context.nanoTime();
-    Wait wait = waits.get(branch.id());
-    if (wait == null
-        || now - wait.askedAt()
-            >= backOff.pauseNanos(state.inDoubt().size(), wait.askedAt() - wait.since())) {
-      waits.put(branch.id(), new Wait(wait == null ? now : wait.since(), now));
+    if (inquiryLimiter.tryAcquire(branch.id(), state.inDoubt().size(), context.nanoTime())) {
       ask(branch);
     }
   }
