@@ -84,10 +84,11 @@ public record ErrorBudgetThreshold(Threshold threshold)
   public boolean missesLimitWith(UnseenLoss loss, Ending ending) {
     ErrorBudget budget = ErrorBudget.of(ending).orElseThrow();
     NavigableSet<Long> starts = new TreeSet<>(List.of(Long.MAX_VALUE));
-    Incident.all(ending)
+    List<Incident> incidents = Incident.all(ending).toList();
+    incidents.stream()
         .filter(each -> each.faults().getFirst().fault().hasActed())
         .forEach(each -> starts.add(each.span().from()));
-    return Incident.all(ending)
+    return incidents.stream()
         .anyMatch(each -> {
           long from = each.span().from();
           long heldUp = heldUp(loss, from, Objects.requireNonNull(starts.higher(from)), ending);

@@ -9,8 +9,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client tells the figures about one operation. Labels change neither the run nor its
- * fingerprint, and those that are set after the operation has ended are ignored.
+ * What a client tells the figures about one operation. Setting a label changes neither the run nor
+ * its fingerprint, and has no effect after the operation has ended.
  */
 @API(status = API.Status.STABLE)
 public final class OperationLabels {

@@ -36,15 +36,17 @@ final class LatencyPhaseFormatter {
       return rise.nanos() - rise.normal();
     }
 
-    /** A harmless fault has the rise of any fault that it overlaps. */
-    boolean isExplainedBy(Finding other) {
-      return other != this
-          && impact.fault().overlaps(other.impact.fault())
-          && other.phases.severityOfRise() > phases.severityOfRise();
-    }
-
     Optional<PhaseFigures> figures(Phase phase) {
       return region.isPresent() ? phases.of(phase, region.get()) : phases.of(phase);
+    }
+  }
+
+  /** A finding with its {@link FaultPhases#severityOfRise}, which is costly to compute. */
+  private record Ranked(Finding finding, double severity) {
+    /** A harmless fault has the rise of any fault that it overlaps. */
+    boolean isExplainedBy(Ranked other) {
+      return other.severity > severity
+          && finding.impact().fault().overlaps(other.finding.impact().fault());
     }
   }
 
@@ -57,13 +59,16 @@ final class LatencyPhaseFormatter {
   /** Returns a sentence, unless none of these faults raised the latency. */
   static Optional<String> of(List<FaultImpact> impacts, RunResult result) {
     LatencyPhaseFormatter formatter = new LatencyPhaseFormatter(result);
-    List<Finding> findings =
+    List<Ranked> findings =
         impacts.stream()
             .flatMap(impact ->
                 formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
+            .map(found -> new Ranked(found, found.phases().severityOfRise()))
             .toList();
     return findings.stream()
-        .filter(found -> found.persists() || findings.stream().noneMatch(found::isExplainedBy))
+        .filter(
+            each -> each.finding().persists() || findings.stream().noneMatch(each::isExplainedBy))
+        .map(Ranked::finding)
         .max(
             Comparator.comparing(Finding::persists)
                 .thenComparing(
