@@ -155,6 +155,18 @@ class ConciseSweepTest {
   }
 
   @Test
+  void undecidedRunsAreCountedBesideFailedOnes() {
+    Answer answer =
+        sweep(
+            "--no-files --vary network.latency=1ms,2ms,200ms --fail-on-miss -q --set",
+            "faults=[{ on: { disk: after-sync, nth: 1000000 }, crash: { target: all } }]");
+
+    assertThat(answer.code()).isEqualTo(ExitCode.NOT_AS_EXPECTED);
+    assertThat(answer.out())
+        .startsWith("FAILED  1 of 3 runs failed latency.p99, and 2 reached no verdict");
+  }
+
+  @Test
   void aFaultThatNeverActedIsInTheFirstLine() {
     String out =
         sweep(
