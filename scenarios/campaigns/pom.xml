@@ -13,6 +13,10 @@
   <name>Faultline: scenarios/campaigns</name>
   <description>Runs scenarios: single runs, comparisons, fuzzing campaigns with shrinking, and sweeps.</description>
 
+  <properties>
+    <argLine>${faultline.longTestJvm}</argLine>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>

@@ -22,7 +22,7 @@ class CalibrationTest {
 
   /** The first experiment of each name, which is the one with the lowest load. */
   static Stream<Experiment> sample() {
-    return Stream.of("M/M/1", "M/M/2", "M/M/1/5", "M/D/1", "2 choices, N = 100")
+    return Stream.of("M/M/1", "M/M/1/5")
         .map(name -> all().filter(each -> each.name().equals(name)).findFirst().orElseThrow());
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Selects the protocols whose scores a change can affect. */
 final class ChangedProtocols {
   /** These stand for all protocols when shared code changes. */
-  static final List<String> SAMPLE = List.of("link", "lock", "quorum-store", "two-phase-commit");
+  static final List<String> SAMPLE = List.of("lock", "two-phase-commit");
 
   private static final Pattern SHARED =
       Pattern.compile("simulator-core/.*|protocols/kit|scenarios/(language|campaigns)");

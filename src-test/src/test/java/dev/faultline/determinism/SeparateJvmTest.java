@@ -73,18 +73,14 @@ class SeparateJvmTest {
   @Test
   @DisplayName("nor do they change a run of any protocol with a crash and a lossy network")
   void everyProtocolUnderFaults() throws IOException {
-    assertSameRuns(SETTINGS.stream().map(SeparateJvmTest::withCompiler).toList());
+    assertSameRuns(List.of(SETTINGS.get(1), SETTINGS.getLast()));
   }
 
   /** The interpreter takes longer than all other JVMs together. */
   @Tag("nightly")
   @Test
-  void everyProtocolInTheInterpreter() throws IOException {
-    assertSameRuns(List.of(SETTINGS.getFirst(), List.of("-Xint")));
-  }
-
-  private static List<String> withCompiler(List<String> settings) {
-    return settings.stream().map(each -> each.replace("-Xint", "-XX:TieredStopAtLevel=1")).toList();
+  void everyProtocolWithAllSettings() throws IOException {
+    assertSameRuns(SETTINGS);
   }
 
   private static void assertSameRuns(List<List<String>> jvms) throws IOException {

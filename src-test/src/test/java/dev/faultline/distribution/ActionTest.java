@@ -114,6 +114,7 @@ class ActionTest {
     assertThat(one.artifact().resolve("slow")).as("results of the earlier job").doesNotExist();
   }
 
+  @Tag("nightly")
   @Test
   void aMissedGateAndADefaultCheckBesideAGateFailBothCommands() throws Exception {
     String load = "duration: 3s\nworkload: { clients: 2, rate: 50/s }\n";
@@ -136,6 +137,7 @@ class ActionTest {
     }
   }
 
+  @Tag("nightly")
   @Test
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";
@@ -161,6 +163,7 @@ class ActionTest {
     assertThat(next.summary()).contains("1 passed, 0 failed", "graveyard/");
   }
 
+  @Tag("nightly")
   @Test
   void aCommittedFailureIsRedWithTheBugAndGreenWithoutIt() throws Exception {
     Path tests = Files.createDirectory(project.resolve("tests"));

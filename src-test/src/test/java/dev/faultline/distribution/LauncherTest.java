@@ -34,6 +34,7 @@ class LauncherTest {
     assertThat(done.exit()).isZero();
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "FAULTLINE_JAVA_OPTS"})
   @DisplayName("a collector that the user chose takes the place of ours, in a second JVM too")

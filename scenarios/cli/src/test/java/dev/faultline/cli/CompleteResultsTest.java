@@ -103,15 +103,24 @@ class CompleteResultsTest {
         .allMatch(line -> line.startsWith("::error title=case"));
   }
 
+  @Test
+  void aPageWithoutMemoryFailsARunThatWouldSucceed() throws Exception {
+    assertEndsWithoutMemory("run", 70);
+  }
+
   /** With several jobs, the other scenario's run could be what exhausts the heap. */
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    "run, 70",
     "run --jobs=1 short.yaml, 70",
     "compare --with=network.loss=1%, 70",
     "run --set=expect=violation, 1"
   })
   void aPageWithoutMemoryFailsACommandThatWouldSucceed(String command, int code) throws Exception {
+    assertEndsWithoutMemory(command, code);
+  }
+
+  private void assertEndsWithoutMemory(String command, int code) throws Exception {
     shell.write("short.yaml", CORRECT);
     shell.write(
         "long.yaml",
