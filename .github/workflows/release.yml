@@ -65,8 +65,21 @@ jobs:
           if-no-files-found: error
           overwrite: true
 
+  # CI leaves the site, and the long tests of the launcher and the action, to this nightly slice.
+  distribution:
+    needs: tag
+    runs-on: ubuntu-latest
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: .ci/nightly distribution
+
   draft:
-    needs: [ci, archive]
+    needs: [ci, distribution, archive]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A campaign finds the fault that starts a cascading failure in a fragile architecture. */
-@Tag("nightly")
+@Tag("system")
 class CascadeTest {
   private static final String SCENARIO = "services/liveness-probe-cascade";
 

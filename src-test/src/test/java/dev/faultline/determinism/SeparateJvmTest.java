@@ -40,18 +40,18 @@ class SeparateJvmTest {
               "-XX:+UseG1GC",
               "-Xmx512m",
               "-Xint",
-              "-Duser.language=ar",
-              "-Duser.country=EG",
-              "-Duser.timezone=America/St_Johns",
-              "-Dfile.encoding=ISO-8859-1"),
+              "-Duser.language=hi",
+              "-Duser.country=IN",
+              "-Duser.timezone=America/St_Johns"),
           List.of(
               "-XX:+UseSerialGC",
               "-Xmx256m",
               "-XX:TieredStopAtLevel=1",
               "-XX:+UnlockExperimentalVMOptions",
               "-XX:hashCode=3",
-              "-Duser.language=hi",
-              "-Duser.country=IN"));
+              "-Duser.language=ar",
+              "-Duser.country=EG",
+              "-Dfile.encoding=ISO-8859-1"));
 
   @Test
   @DisplayName(

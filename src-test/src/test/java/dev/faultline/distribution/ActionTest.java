@@ -137,7 +137,6 @@ class ActionTest {
     }
   }
 
-  @Tag("nightly")
   @Test
   void theNextRunReplaysAFailureFromTheCorpus() throws Exception {
     String scenario = "raft/minority-partition";

@@ -248,9 +248,10 @@ record TwoPhaseDeployment(
 
   /**
    * Returns the recovery phase. Its time limit allows for the replicated log to elect a leader, and
-   * for in-doubt participants to learn the decision at their next inquiry and release their locks.
-   * A retried transaction keeps its age, so it eventually becomes the oldest. First-committer-wins
-   * ignores age, but aborts a transaction only if another has committed.
+   * for in-doubt participants to learn the decision at their next inquiry, which may follow the
+   * longest back-off, and release their locks. A retried transaction keeps its age, so it
+   * eventually becomes the oldest. First-committer-wins ignores age, but aborts a transaction only
+   * if another has committed.
    */
   private static Recovery recovery(
       TwoPhaseConfig config, InquiryBackOff backOff, Optional<DecisionLog<?>> log, int required) {
