@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        slice: [figures, library, explore, scores, shrinking, growth, guides, release, distribution, user-protocols, user-programs, programs, real-servers, zookeeper, kafka, maelstrom, spark]
+        slice: [figures, library, laws, explore, scores, shrinking, growth, guides, release, distribution, user-protocols, user-programs, programs, real-servers, zookeeper, kafka, maelstrom, spark]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6

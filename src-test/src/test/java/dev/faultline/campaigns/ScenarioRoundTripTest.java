@@ -39,6 +39,7 @@ class ScenarioRoundTripTest {
     return BuiltInModels.names();
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("protocols")
   void aGeneratedScenarioReadsBackEqual(String protocol) {

@@ -29,6 +29,7 @@ class RunFolderLawTest {
   @TempDir private Path folder;
 
   /** The recordings are short and cover every protocol; the failures do not end as expected. */
+  @Tag("nightly")
   @Test
   void forEveryProtocol() throws IOException {
     Path release = ROOT.resolve("src-test/compat/50d419b1b");

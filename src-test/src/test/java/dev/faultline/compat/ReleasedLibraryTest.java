@@ -85,7 +85,7 @@ class ReleasedLibraryTest {
   }
 
   /** The tests of each release required that its library ends as expected. */
-  @Tag("system")
+  @Tag("nightly")
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource("edited")
   void aFileHasTheExitCodeOfItsRelease(Released scenario) {

@@ -53,6 +53,7 @@ class SeparateJvmTest {
               "-Duser.country=EG",
               "-Dfile.encoding=ISO-8859-1"));
 
+  @Tag("nightly")
   @Test
   @DisplayName(
       "hash salt, locale, time zone, collector, compiler and heap change no byte of a result")

@@ -280,6 +280,7 @@ class LauncherTest {
         .doesNotContain("longRunOptions");
   }
 
+  @Tag("nightly")
   @Test
   void onlyALongRunFromAFileMovesToAChildJvm() throws Exception {
     Installation here = withLongRun();

@@ -46,6 +46,7 @@ class CampaignVerdictLawTest {
     return ProtocolSample.all();
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("protocols")
   void aMissedGateFailsTheCampaignOfEveryProtocol(ProtocolSample sample) {

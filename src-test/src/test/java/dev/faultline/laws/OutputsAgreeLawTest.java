@@ -87,6 +87,7 @@ class OutputsAgreeLawTest {
                 .toList());
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @ValueSource(strings = {"full", "summary"})
   void onARunWithMoreEventsThanAPageHas(String history) throws IOException {

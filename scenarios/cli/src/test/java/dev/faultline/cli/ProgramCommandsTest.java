@@ -343,6 +343,7 @@ class ProgramCommandsTest {
         .contains(reason);
   }
 
+  @Tag("nightly")
   @Test
   void aCampaignGoesOnAfterAHang() {
     assertThat(

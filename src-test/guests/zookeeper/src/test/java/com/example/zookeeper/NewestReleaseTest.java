@@ -17,6 +17,7 @@ class NewestReleaseTest {
     assertEquals(0, report.seedsWith("DigestMismatch"));
   }
 
+  @Tag("nightly")
   @SimulationTest(
       scenario = "scenarios/ensemble.yaml",
       set = {"faults=[]", "duration=3s", "workload.rate=200/s", "workload.keys.count=2"},
