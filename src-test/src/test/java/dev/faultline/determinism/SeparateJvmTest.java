@@ -26,32 +26,41 @@ class SeparateJvmTest {
   private static final Path DIST = Path.of(System.getProperty("faultline.dist", "missing"));
   private static final Path ROOT = Path.of(System.getProperty("faultline.root", "."));
 
+  private static final List<String> ENGLISH =
+      List.of("-XX:+UseSerialGC", "-Duser.language=en", "-Duser.timezone=UTC");
+
+  private static final List<String> TURKISH_WITH_CONSTANT_HASHES =
+      List.of(
+          "-XX:+UseParallelGC",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:hashCode=2",
+          "-Duser.language=tr",
+          "-Duser.country=TR",
+          "-Duser.timezone=Asia/Kathmandu");
+
+  private static final List<String> HINDI_INTERPRETED =
+      List.of(
+          "-XX:+UseG1GC",
+          "-Xmx512m",
+          "-Xint",
+          "-Duser.language=hi",
+          "-Duser.country=IN",
+          "-Duser.timezone=America/St_Johns");
+
+  private static final List<String> ARABIC_WITH_SEQUENTIAL_HASHES =
+      List.of(
+          "-XX:+UseSerialGC",
+          "-Xmx256m",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockExperimentalVMOptions",
+          "-XX:hashCode=3",
+          "-Duser.language=ar",
+          "-Duser.country=EG",
+          "-Dfile.encoding=ISO-8859-1");
+
   private static final List<List<String>> SETTINGS =
       List.of(
-          List.of("-XX:+UseSerialGC", "-Duser.language=en", "-Duser.timezone=UTC"),
-          List.of(
-              "-XX:+UseParallelGC",
-              "-XX:+UnlockExperimentalVMOptions",
-              "-XX:hashCode=2",
-              "-Duser.language=tr",
-              "-Duser.country=TR",
-              "-Duser.timezone=Asia/Kathmandu"),
-          List.of(
-              "-XX:+UseG1GC",
-              "-Xmx512m",
-              "-Xint",
-              "-Duser.language=hi",
-              "-Duser.country=IN",
-              "-Duser.timezone=America/St_Johns"),
-          List.of(
-              "-XX:+UseSerialGC",
-              "-Xmx256m",
-              "-XX:TieredStopAtLevel=1",
-              "-XX:+UnlockExperimentalVMOptions",
-              "-XX:hashCode=3",
-              "-Duser.language=ar",
-              "-Duser.country=EG",
-              "-Dfile.encoding=ISO-8859-1"));
+          ENGLISH, TURKISH_WITH_CONSTANT_HASHES, HINDI_INTERPRETED, ARABIC_WITH_SEQUENTIAL_HASHES);
 
   @Tag("nightly")
   @Test
@@ -74,7 +83,7 @@ class SeparateJvmTest {
   @Test
   @DisplayName("nor do they change a run of any protocol with a crash and a lossy network")
   void everyProtocolUnderFaults() throws IOException {
-    assertSameRuns(List.of(SETTINGS.get(1), SETTINGS.getLast()));
+    assertSameRuns(List.of(TURKISH_WITH_CONSTANT_HASHES, ARABIC_WITH_SEQUENTIAL_HASHES));
   }
 
   /** The interpreter takes longer than all other JVMs together. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The figures before, during and after one fault. Each phase is bounded by the start of the
@@ -39,6 +40,9 @@ public final class FaultPhases {
   private final FaultImpact impact;
   private final Ending ending;
   private final ServiceLevels levels;
+
+  /** Computed on first use: it is costly, and needed once for each overlapping fault. */
+  private @Nullable Double severityOfRise;
 
   /** A part of the run, relative to a fault. */
   public enum Phase {
@@ -112,9 +116,13 @@ public final class FaultPhases {
    * Of overlapping faults, the one whose period matches the rise best has the largest.
    */
   public double severityOfRise() {
-    Latencies actual = latencies(levels, span(Phase.DURING));
-    double rise = Math.max(0, actual.mean() - normal(Optional.empty(), span(Phase.DURING)).mean());
-    return rise * rise * (double) actual.count();
+    if (severityOfRise == null) {
+      Span during = span(Phase.DURING);
+      Latencies actual = latencies(levels, during);
+      double rise = Math.max(0, actual.mean() - normal(Optional.empty(), during).mean());
+      severityOfRise = rise * rise * (double) actual.count();
+    }
+    return severityOfRise;
   }
 
   /** Names the fault, and those that were active with it: any of them may have slowed service. */

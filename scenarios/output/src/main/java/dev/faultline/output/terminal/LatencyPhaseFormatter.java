@@ -39,14 +39,12 @@ final class LatencyPhaseFormatter {
     Optional<PhaseFigures> figures(Phase phase) {
       return region.isPresent() ? phases.of(phase, region.get()) : phases.of(phase);
     }
-  }
 
-  /** A finding with its {@link FaultPhases#severityOfRise}, which is costly to compute. */
-  private record Ranked(Finding finding, double severity) {
     /** A harmless fault has the rise of any fault that it overlaps. */
-    boolean isExplainedBy(Ranked other) {
-      return other.severity > severity
-          && finding.impact().fault().overlaps(other.finding.impact().fault());
+    boolean isExplainedBy(Finding other) {
+      return !impact.fault().equals(other.impact.fault())
+          && impact.fault().overlaps(other.impact.fault())
+          && other.phases.severityOfRise() > phases.severityOfRise();
     }
   }
 
@@ -59,16 +57,13 @@ final class LatencyPhaseFormatter {
   /** Returns a sentence, unless none of these faults raised the latency. */
   static Optional<String> of(List<FaultImpact> impacts, RunResult result) {
     LatencyPhaseFormatter formatter = new LatencyPhaseFormatter(result);
-    List<Ranked> findings =
+    List<Finding> findings =
         impacts.stream()
             .flatMap(impact ->
                 formatter.finding(impact, new FaultPhases(impact, result.ending())).stream())
-            .map(found -> new Ranked(found, found.phases().severityOfRise()))
             .toList();
     return findings.stream()
-        .filter(
-            each -> each.finding().persists() || findings.stream().noneMatch(each::isExplainedBy))
-        .map(Ranked::finding)
+        .filter(each -> each.persists() || findings.stream().noneMatch(each::isExplainedBy))
         .max(
             Comparator.comparing(Finding::persists)
                 .thenComparing(
