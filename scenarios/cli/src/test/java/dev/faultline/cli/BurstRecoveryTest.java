@@ -172,6 +172,39 @@ class BurstRecoveryTest extends GatesFixture {
     assertThat(Verdicts.of(result)).startsWith("pass");
   }
 
+  /**
+   * The capacity is 10/s. At 7.5/s the queue loses about 5 %, but with these seeds almost nothing
+   * before the spike, and about a tenth after it.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1098, 1105, 1190})
+  void theUsualLossesOfAShortQueueDoNotProlongASpike(int seed) {
+    assertThat(Verdicts.of(afterSpike(seed, "7.5/s"))).isIn("pass", "weak");
+    assertThat(Verdicts.of(afterSpike(seed, "13/s"))).startsWith("violation");
+  }
+
+  private JsonNode afterSpike(int seed, String rate) {
+    return result(
+        """
+        seed: %d
+        duration: 100s
+        system: { protocol: balancer, nodes: { servers: 1, balancers: 0 }, config: { queue: 5 } }
+        workload:
+          clients: 4
+          work: { exponential: { mean: 100ms } }
+          timeout: 5s
+          arrivals:
+            curve:
+              - { at: 0s, rate: 7.5/s }
+              - { at: 20s, rate: 7.5/s }
+              - { at: 20s, rate: 40/s }
+              - { at: 44s, rate: 40/s }
+              - { at: 44s, rate: %s }
+        checks: [{ timeToRecover: "< 30s" }]
+        """
+            .formatted(seed, rate));
+  }
+
   /** The capacity is 2/s, and the load twice that for 40 s. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})

@@ -94,7 +94,7 @@ final class BurstFinder {
     List<Burst> bursts = new ArrayList<>();
     long normalSinceBurst = 0;
     for (Segment segment : segments.stream().flatMap(this::splitAtRecoveries).toList()) {
-      if (isWorseThanUsual(segment) && !isClearlyBelowLimit(segment)) {
+      if (isWorseThanUsual(segment) && !isClearlyBelowLimit(segment) && !mayBeClusters(segment)) {
         Segment span = series.trimmed(segment);
         Burst burst = new Burst(span, series.share(span));
         boolean continues = !bursts.isEmpty() && normalSinceBurst < Dip.BRIEF;
@@ -137,8 +137,7 @@ final class BurstFinder {
    * at another time, only a much longer series of good operations at either end is a recovery.
    */
   private boolean isRecovery(Segment good, Segment whole, double share) {
-
-    if (whole.size() <= sustainedLoad * (double) series.length(whole)) {
+    if (load(whole) <= sustainedLoad) {
       return series.trials(good) * share >= Significance.CONCLUSIVE;
     }
     return (good.first() == whole.first() || good.end() == whole.end())
@@ -165,6 +164,18 @@ final class BurstFinder {
         > highestUsualShare;
   }
 
+  /**
+   * A short queue loses operations in clusters, which the best time can lack by chance. So under a
+   * load that the system sustains, the share must reach the limit even without the effect of
+   * clusters. Under a load that only chance may have raised, it must exceed the usual share.
+   */
+  private boolean mayBeClusters(Segment segment) {
+    double lowestShare = series.share(segment) - series.errorOfClusters(segment);
+    return load(segment) <= sustainedLoad
+        ? lowestShare < limit
+        : lowestLoad(segment) <= sustainedLoad && lowestShare <= highestUsualShare;
+  }
+
   private boolean isClearlyBelowLimit(Segment segment) {
     return series.share(segment) + series.error(segment) < limit;
   }
@@ -174,8 +185,19 @@ final class BurstFinder {
     return series.share(segment) + Math.max(series.error(segment), series.errorOfClusters(segment));
   }
 
+  private double load(Segment segment) {
+    return segment.size() / (double) series.length(segment);
+  }
+
   private double highestLoad(Segment segment) {
-    double error = Significance.Z_SCORE / StrictMath.sqrt(series.trials(segment));
-    return segment.size() * (1 + error) / (double) series.length(segment);
+    return load(segment) * (1 + relativeErrorOfLoad(segment));
+  }
+
+  private double lowestLoad(Segment segment) {
+    return load(segment) * (1 - relativeErrorOfLoad(segment));
+  }
+
+  private double relativeErrorOfLoad(Segment segment) {
+    return Significance.Z_SCORE / StrictMath.sqrt(series.trials(segment));
   }
 }

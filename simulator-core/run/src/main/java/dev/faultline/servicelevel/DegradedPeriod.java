@@ -3,6 +3,7 @@ package dev.faultline.servicelevel;
 import dev.faultline.values.BinarySearch;
 import dev.faultline.values.NumberFormats;
 import dev.faultline.values.Rounding;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,20 +45,39 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
             - step
                 * BinarySearch.countWhile(
                     STEPS, i -> bad(levels, end - step * (i + 1), end) <= outliers);
-    double all = (double) (levels.succeeded(from, to) + levels.lost(from, to));
-    double share = all / (double) (levels.succeeded(start, end) + levels.lost(start, end));
+    double all = operations(levels, from, to);
+    double share = all / operations(levels, start, end);
     // The probability that as many uniformly spread errors lie so close together.
     double chance = (double) bad * StrictMath.pow(share, (double) (bad - 2 * outliers - 1));
     return (double) (to - from) > MAX_SHARE_OF_RUN * (double) (end - start)
             || all == 0
             || chance >= Significance.LEVEL
         ? Optional.empty()
-        : Optional.of(
-            new DegradedPeriod(
-                from,
-                to,
-                (double) levels.lost(from, to) / all,
-                (double) levels.slow(from, to) / all));
+        : Optional.of(withoutErrorRateAtItsEnds(levels, from, to));
+  }
+
+  /** Otherwise the period would outlast the time to recover that is printed beside it. */
+  private static DegradedPeriod withoutErrorRateAtItsEnds(
+      ServiceLevels levels, long from, long to) {
+    List<Dip> dips = Dip.overlapping(from, to, levels.dipsOfBaseline());
+    long first = dips.isEmpty() ? from : dips.getFirst().from();
+    long last = dips.isEmpty() ? to : Math.min(to, dips.getLast().to());
+    return between(
+        levels,
+        isErrorRate(levels, from, first) ? first : from,
+        isErrorRate(levels, last, to) ? last : to);
+  }
+
+  private static boolean isErrorRate(ServiceLevels levels, long from, long to) {
+    return to - from >= Dip.BRIEF
+        && (double) bad(levels, from, to)
+            < BurstFinder.MIN_EXCESS_SHARE * operations(levels, from, to);
+  }
+
+  private static DegradedPeriod between(ServiceLevels levels, long from, long to) {
+    double all = Math.max(1, operations(levels, from, to));
+    return new DegradedPeriod(
+        from, to, (double) levels.lost(from, to) / all, (double) levels.slow(from, to) / all);
   }
 
   /**
@@ -72,6 +92,10 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
     }
     return losses >= MIN_BAD / 2
         && (double) losses >= BurstFinder.MIN_EXCESS_SHARE * (double) (losses + successes);
+  }
+
+  private static double operations(ServiceLevels levels, long from, long to) {
+    return (double) (levels.succeeded(from, to) + levels.lost(from, to));
   }
 
   private static long bad(ServiceLevels levels, long from, long to) {

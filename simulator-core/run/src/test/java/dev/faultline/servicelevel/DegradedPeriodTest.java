@@ -47,6 +47,17 @@ class DegradedPeriodTest {
     assertThat(DegradedPeriod.of(run.levels()).isPresent()).isEqualTo(exists);
   }
 
+  /** Every 20th or every fifth operation is lost from 6 s to 9 s. */
+  @ParameterizedTest
+  @CsvSource({"200, 6000", "50, 9000"})
+  void anErrorRateAfterItsDipsIsNotPartOfIt(long gap, long end) {
+    RecordedRun run =
+        steady(10, 20_000).every(10, 4000, 6000, error(5)).every(gap, 6000, 9000, error(5));
+
+    assertThat(DegradedPeriod.of(run.levels()).orElseThrow().to())
+        .isBetween(ms(end - 150), ms(end + 50));
+  }
+
   /** From 3 s on, 100 operations precede the outage at 5 s. */
   @ParameterizedTest
   @CsvSource({"9, 3000, false", "10, 3000, true", "10, 2980, false"})
