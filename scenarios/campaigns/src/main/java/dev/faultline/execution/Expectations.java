@@ -2,8 +2,7 @@ package dev.faultline.execution;
 
 import dev.faultline.check.Violation;
 import dev.faultline.metrics.ImpactThreshold;
-import dev.faultline.metrics.ServiceLevelGates;
-import dev.faultline.scenario.Expectation;
+import dev.faultline.scenario.CheckSelection;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.simulation.RunResult;
 import java.util.Optional;
@@ -30,12 +29,7 @@ public final class Expectations {
    * excuses the other checks, because one bug often violates several.
    */
   public static Optional<Violation> unexcused(Scenario scenario, RunResult result) {
-    boolean expectsMiss =
-        scenario.expect() instanceof Expectation.Broken(Optional<String> name)
-            && name.isPresent()
-            && scenario.thresholds().stream()
-                .anyMatch(
-                    gate -> gate.name().equals(name.get()) && ServiceLevelGates.includes(gate));
+    boolean expectsMiss = CheckSelection.expectsMissedServiceLevel(scenario);
     return result.violations().stream()
         .filter(violation ->
             expectsMiss

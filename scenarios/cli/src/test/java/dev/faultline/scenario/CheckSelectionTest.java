@@ -42,7 +42,8 @@ class CheckSelectionTest {
           """
           about=gated                                 | availability linearizable raft
           expect=violation                            | availability linearizable raft
-          expect={ violation: availability }          | availability
+          expect={ violation: availability }          | availability linearizable raft
+          expect={ violation: liveness }              | availability
           found={ check: availability, version: 1.1.0, witness: [missed] } | availability
           skipChecks=[linearizable]                   | availability raft
           skipChecks=[availability]                   | linearizable raft

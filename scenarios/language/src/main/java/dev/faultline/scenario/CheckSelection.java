@@ -3,6 +3,7 @@ package dev.faultline.scenario;
 import dev.faultline.check.CheckResult;
 import dev.faultline.check.ConsistencyModel;
 import dev.faultline.check.Verdict;
+import dev.faultline.metrics.ServiceLevelGates;
 import dev.faultline.service.Service;
 import dev.faultline.simulation.HealingPolicy;
 import dev.faultline.simulation.Retention;
@@ -29,12 +30,22 @@ public final class CheckSelection {
   /**
    * Returns whether the file lists all its checks. A stored run has to repeat, a schedule, such as
    * a counterexample, exercises only a few, and another check could end a run before the violation
-   * that is expected.
+   * that is expected. An expected miss of a service level must not hide such a bug.
    */
   public static boolean hasOwnList(Scenario scenario) {
     return scenario.isStored()
         || scenario.schedule().isPresent()
-        || (scenario.expect() instanceof Expectation.Broken broken && broken.check().isPresent());
+        || (scenario.expect() instanceof Expectation.Broken broken
+            && broken.check().isPresent()
+            && !expectsMissedServiceLevel(scenario));
+  }
+
+  /** Returns whether the expected violation is that of a gate such as availability or latency. */
+  public static boolean expectsMissedServiceLevel(Scenario scenario) {
+    return scenario.expect() instanceof Expectation.Broken(Optional<String> name)
+        && name.isPresent()
+        && scenario.thresholds().stream()
+            .anyMatch(gate -> gate.name().equals(name.get()) && ServiceLevelGates.includes(gate));
   }
 
   /** Returns the checks that the scenario's file lists. */
