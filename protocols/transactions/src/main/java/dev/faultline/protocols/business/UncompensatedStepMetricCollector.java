@@ -161,6 +161,8 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
         charged.isEmpty() && duplicates.charges().isEmpty()
             ? REFUND_DELAY.exactly(longestRefundDelay)
             : REFUND_DELAY.unmeasured("some charges were never refunded"));
+    values.replaceAll(
+        value -> whyUncounted(value.metric()).map(value.metric()::unmeasured).orElse(value));
 
     List<Diagnostic> found = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
@@ -198,6 +200,17 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
         .withProblems(problems);
   }
 
+  /** A gate on a figure that no step can raise must not pass. */
+  private Optional<String> whyUncounted(Metric figure) {
+    if (plan.steps().stream().allMatch(step -> step.take().isEmpty())) {
+      return Optional.of("no step has 'take'");
+    }
+    boolean isOfCustomers = figure.equals(CUSTOMERS) || figure.equals(REFUND_DELAY);
+    return isOfCustomers && plan.steps().stream().noneMatch(Step::charges)
+        ? Optional.of("no step has 'take' with 'of: customer'")
+        : Optional.empty();
+  }
+
   private boolean hasFailed(Txid id) {
     return !outcomes.getOrDefault(id, !setAside.contains(id));
   }
@@ -224,13 +237,15 @@ public final class UncompensatedStepMetricCollector implements MetricCollector {
   /** Summaries leave out the details of a run in which there is nothing to detail. */
   private List<Metric> inapplicable(List<MetricValue> values) {
     return values.stream()
-        .filter(value ->
-            value.metric().equals(REFUND_DELAY)
-                ? plan.steps().stream()
-                    .allMatch(step -> step.isCancellable() && step.hasIdempotencyKey())
-                : !value.metric().equals(HALF_DONE) && value.knownAmount().equals(Optional.of(0.0)))
+        .filter(value -> whyUncounted(value.metric()).isPresent() || hasNoDetails(value))
         .map(MetricValue::metric)
         .toList();
+  }
+
+  private boolean hasNoDetails(MetricValue value) {
+    return value.metric().equals(REFUND_DELAY)
+        ? plan.steps().stream().allMatch(step -> step.isCancellable() && step.hasIdempotencyKey())
+        : !value.metric().equals(HALF_DONE) && value.knownAmount().equals(Optional.of(0.0));
   }
 
   private UncompensatedSteps effectsOf(List<Txid> orders) {

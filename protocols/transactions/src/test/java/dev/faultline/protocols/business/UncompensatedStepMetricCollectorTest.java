@@ -147,6 +147,23 @@ class UncompensatedStepMetricCollectorTest {
         .containsOnly("customersCharged", "amountCharged", "duplicatesKept", "refundDelay");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "charge, customersCharged refundDelay",
+    "charge reserve, halfDone customersCharged duplicatesKept refundDelay"
+  })
+  void aFigureThatNoStepCanRaiseIsNotMeasured(String leftOut, String unmeasured) {
+    List<Step> steps =
+        WorkflowDefinition.STEPS.stream().filter(step -> !leftOut.contains(step.name())).toList();
+    collector = new UncompensatedStepMetricCollector(TestWorkflows.plan(steps), RECOVERY);
+
+    assertThat(measured().values())
+        .filteredOn(value -> !value.isMeasured())
+        .map(value -> value.metric().name())
+        .containsExactly(unmeasured.split(" ", -1));
+    assertThat(measured().inapplicable()).map(Metric::name).contains(unmeasured.split(" ", -1));
+  }
+
   @Test
   void aDuplicateOfACompletedOrderCountsUntilReconciliationHasRefundedIt() {
     collector =
