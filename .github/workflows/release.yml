@@ -65,7 +65,7 @@ jobs:
           if-no-files-found: error
           overwrite: true
 
-  # CI leaves the site, and the long tests of the launcher and the action, to this nightly slice.
+  # CI leaves the site, the library files of earlier releases, and the long tests of the launcher and the action to this nightly slice.
   distribution:
     needs: tag
     runs-on: ubuntu-latest

@@ -81,7 +81,7 @@ class SeparateJvmTest {
       Map.of("balancer", "health-checks", "consensus", "groups-decide", "counter", "g-counter");
 
   @Test
-  @DisplayName("nor do they change a run of any protocol with a crash and a lossy network")
+  @DisplayName("locale, hash codes and collector change no run of any protocol under faults")
   void everyProtocolUnderFaults() throws IOException {
     assertSameRuns(List.of(TURKISH_WITH_CONSTANT_HASHES, ARABIC_WITH_SEQUENTIAL_HASHES));
   }

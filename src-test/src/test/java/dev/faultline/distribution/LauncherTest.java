@@ -280,17 +280,21 @@ class LauncherTest {
         .doesNotContain("longRunOptions");
   }
 
-  @Tag("nightly")
   @Test
-  void onlyALongRunFromAFileMovesToAChildJvm() throws Exception {
-    Installation here = withLongRun();
+  void aLongRunMovesToAChildJvmAndKeepsItsExitCode() throws Exception {
+    Done delegated = withLongRun().faultline("run", "@@my run.yaml", "--no-files");
 
-    Done delegated = here.faultline("run", "@@my run.yaml", "--no-files");
     assertThat(delegated.output())
         .containsOnlyOnce(BOTH_COMPILERS)
         .containsOnlyOnce("latency.csv")
         .containsOnlyOnce("VIOLATION");
     assertThat(delegated.exit()).isEqualTo(1);
+  }
+
+  @Tag("nightly")
+  @Test
+  void aShorterRunAndPipedInputStayInTheFirstJvm() throws Exception {
+    Installation here = withLongRun();
 
     for (String command :
         List.of(

@@ -41,6 +41,12 @@ class InquiryRateLimiterTest {
   }
 
   @Test
+  void thePauseForARecoveredTransactionDoublesFromItsFirstInquiry() {
+    assertThat(inquiries(new InquiryRateLimiter(BACK_OFF), 4, 170))
+        .containsExactly(10, 20, 30, 50, 90, 170);
+  }
+
+  @Test
   void aForgottenTransactionHasNoPause() {
     InquiryRateLimiter limiter = new InquiryRateLimiter(BACK_OFF);
     limiter.startWaiting(ID, 0);
