@@ -19,6 +19,9 @@ final class BurstFinder {
   /** At the peak of a burst, this much more of the load is bad than at the best time. */
   static final double MIN_EXCESS_SHARE = 0.1;
 
+  /** A wider margin would hide lasting losses of a fifth of the load, if operations are few. */
+  private static final double MAX_MARGIN_FOR_CLUSTERS = 0.05;
+
   /** The least number of bad operations in a burst. Each of its segments needs half as many. */
   private static final int MIN_BAD = 20;
 
@@ -166,14 +169,11 @@ final class BurstFinder {
 
   /**
    * A short queue loses operations in clusters, which the best time can lack by chance. So under a
-   * load that the system sustains, the share must reach the limit even without the effect of
-   * clusters. Under a load that only chance may have raised, it must exceed the usual share.
+   * load that the system sustains, a share near the limit must exceed the limit significantly.
    */
   private boolean mayBeClusters(Segment segment) {
-    double lowestShare = series.share(segment) - series.errorOfClusters(segment);
-    return load(segment) <= sustainedLoad
-        ? lowestShare < limit
-        : lowestLoad(segment) <= sustainedLoad && lowestShare <= highestUsualShare;
+    double margin = Math.min(series.errorOfClusters(segment), MAX_MARGIN_FOR_CLUSTERS);
+    return lowestLoad(segment) <= sustainedLoad && series.share(segment) < limit + margin;
   }
 
   private boolean isClearlyBelowLimit(Segment segment) {

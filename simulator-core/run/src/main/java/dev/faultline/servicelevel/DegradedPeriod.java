@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The part of a run without faults in which nearly all of its bad operations were scheduled, as
- * during a peak of load.
+ * The part of a run without faults in which most of its bad operations were scheduled, as during a
+ * peak of load.
  *
  * @param lost the share of its operations that were lost, from 0 to 1
  * @param slow the share that were slow
@@ -62,10 +62,11 @@ public record DegradedPeriod(long from, long to, double lost, double slow) {
     List<Dip> dips = Dip.overlapping(from, to, levels.dipsOfBaseline());
     long first = dips.isEmpty() ? from : dips.getFirst().from();
     long last = dips.isEmpty() ? to : Math.min(to, dips.getLast().to());
-    return between(
-        levels,
-        isErrorRate(levels, from, first) ? first : from,
-        isErrorRate(levels, last, to) ? last : to);
+    long start = isErrorRate(levels, from, first) ? first : from;
+    long end = isErrorRate(levels, last, to) ? last : to;
+    return 2 * bad(levels, start, end) > bad(levels, from, to)
+        ? between(levels, start, end)
+        : between(levels, from, to);
   }
 
   private static boolean isErrorRate(ServiceLevels levels, long from, long to) {

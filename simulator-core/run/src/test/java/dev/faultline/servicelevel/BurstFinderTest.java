@@ -68,6 +68,20 @@ class BurstFinderTest {
         .containsExactly(period(5000, 13_950));
   }
 
+  /** After a spike, waves lose 12 % or 19 % of the earlier load of 10 operations a second. */
+  @ParameterizedTest
+  @CsvSource({"500, false", "300, true"})
+  void wavesUnderASustainedLoadProlongASpikeOnlyWellAboveATenth(long gap, boolean isProlonged) {
+    RecordedRun slow = steady(100, 64_000).every(10, 20_000, 24_000, error(5));
+    for (long from = 24_000; from < 64_000; from += 8000) {
+      slow.every(2000, from, from + 4000, error(5)).every(gap, from + 4000, from + 8000, error(5));
+    }
+
+    assertThat(slow.levels().dipsOfBaseline())
+        .singleElement()
+        .satisfies(dip -> assertThat(dip.to() > ms(25_000)).isEqualTo(isProlonged));
+  }
+
   @Test
   void aPauseOfTheLoadEndsABurst() {
     assertThat(bursts(run.every(20, 5010, 12_000, error(5)).idle(7990, 10_000))).hasSize(2);

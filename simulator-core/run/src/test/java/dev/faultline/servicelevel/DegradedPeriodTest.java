@@ -47,15 +47,17 @@ class DegradedPeriodTest {
     assertThat(DegradedPeriod.of(run.levels()).isPresent()).isEqualTo(exists);
   }
 
-  /** Every 20th or every fifth operation is lost from 6 s to 9 s. */
+  /** Every 20th or every fifth operation is lost from 2 s to 10 s, and all from 5 s on a while. */
   @ParameterizedTest
-  @CsvSource({"200, 6000", "50, 9000"})
-  void anErrorRateAfterItsDipsIsNotPartOfIt(long gap, long end) {
+  @CsvSource({"200, 2000, 5000, 7000", "50, 2000, 2000, 10000", "200, 300, 2000, 9800"})
+  void anErrorRateAroundItsDipsIsLeftOutUnlessThatHasMostLosses(
+      long gap, long dip, long from, long to) {
     RecordedRun run =
-        steady(10, 20_000).every(10, 4000, 6000, error(5)).every(gap, 6000, 9000, error(5));
+        steady(10, 20_000).every(gap, 2000, 10_000, error(5)).every(10, 5000, 5000 + dip, error(5));
+    DegradedPeriod period = DegradedPeriod.of(run.levels()).orElseThrow();
 
-    assertThat(DegradedPeriod.of(run.levels()).orElseThrow().to())
-        .isBetween(ms(end - 150), ms(end + 50));
+    assertThat(period.from()).isBetween(ms(from - 250), ms(from + 250));
+    assertThat(period.to()).isBetween(ms(to - 250), ms(to + 250));
   }
 
   /** From 3 s on, 100 operations precede the outage at 5 s. */
