@@ -50,7 +50,7 @@ final class CheckDiagnostics {
     if (!unlisted.areOptional()
         || verdict == Verdict.PASS
         || (verdict == Verdict.UNDECIDED && !run.result().undecided().isEmpty())
-        || scenario.expect().metBy(run.result())) {
+        || Expectations.areMet(scenario, run.result())) {
       return Optional.empty();
     }
     boolean addsInvariants = unlisted.added().contains(scenario.system().protocol());

@@ -10,6 +10,7 @@ import dev.faultline.check.Verdict;
 import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.execution.CompletedRun;
 import dev.faultline.execution.Execution;
+import dev.faultline.execution.Expectations;
 import dev.faultline.execution.Progress;
 import dev.faultline.scenario.file.ScenarioLoader;
 import dev.faultline.scenario.file.ScenarioWriter;
@@ -115,6 +116,23 @@ class CheckSelectionTest {
     assertThat(gated.diagnostics().lines())
         .anyMatch(line -> line.contains("raft/reads-current") && line.contains("skipChecks"));
     assertThat(plain.diagnostics().all()).map(Diagnostic::id).doesNotContain("checks/unlisted");
+  }
+
+  @Test
+  void anExpectedMissDoesNotHideAStaleRead() {
+    Scenario scenario =
+        load(
+            GATED.replace("50%", "100%"),
+            "system.flaw=R24",
+            "faults=[{ every: 3s, from: 1s, for: 2s, partition: { isolate: leader } }]",
+            "duration=20s",
+            "workload={ clients: 6, rate: 60/s, keys: { count: 2 }, timeout: 150ms }",
+            "expect={ violation: availability }");
+    CompletedRun run = run(scenario);
+
+    assertThat(scenario.expect().metBy(run.result())).isTrue();
+    assertThat(Expectations.areMet(scenario, run.result())).isFalse();
+    assertThat(run.diagnostics().all()).map(Diagnostic::id).contains("checks/unlisted");
   }
 
   @Test
