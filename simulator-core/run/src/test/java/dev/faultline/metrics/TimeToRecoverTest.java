@@ -171,11 +171,11 @@ class TimeToRecoverTest {
         .isEmpty();
   }
 
-  /** After the outage, 15 of 140 operations are lost. */
+  /** After the outage, 15 of 132 operations are lost. */
   @Test
   void lossesThatAreSpreadOverMoreThanTheLimitWithoutADipWarn() {
     Ending ending =
-        run(failing(500, 700), failing(1400, 4300).every(200)).arrivalsEvery(25).ending();
+        run(failing(500, 900), failing(1400, 4300).every(200)).arrivalsEvery(25).ending();
 
     assertThat(warning(timeToRecover("< 1s"), ending)).contains("spread over 3.7");
     assertThat(warning(timeToRecover("< 5s"), ending)).isEmpty();

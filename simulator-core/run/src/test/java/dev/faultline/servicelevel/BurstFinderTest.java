@@ -68,13 +68,16 @@ class BurstFinderTest {
         .containsExactly(period(5000, 13_950));
   }
 
-  /** After a spike, waves lose 12 % or 19 % of the earlier load of 10 operations a second. */
+  /** After a spike, waves lose 12 % or 19 % of the earlier load, or 12 % of twice that load. */
   @ParameterizedTest
-  @CsvSource({"500, false", "300, true"})
-  void wavesUnderASustainedLoadProlongASpikeOnlyWellAboveATenth(long gap, boolean isProlonged) {
-    RecordedRun slow = steady(100, 64_000).every(10, 20_000, 24_000, error(5));
+  @CsvSource({"100, 5, false", "100, 3, true", "50, 5, true"})
+  void wavesUnderASustainedLoadProlongASpikeOnlyWellAboveATenth(
+      long gap, int operationsPerLoss, boolean isProlonged) {
+    RecordedRun slow =
+        steady(100, 64_000).every(10, 20_000, 24_000, error(5)).every(gap, 24_000, 64_000, ok(5));
     for (long from = 24_000; from < 64_000; from += 8000) {
-      slow.every(2000, from, from + 4000, error(5)).every(gap, from + 4000, from + 8000, error(5));
+      slow.every(20 * gap, from, from + 4000, error(5));
+      slow.every(operationsPerLoss * gap, from + 4000, from + 8000, error(5));
     }
 
     assertThat(slow.levels().dipsOfBaseline())
