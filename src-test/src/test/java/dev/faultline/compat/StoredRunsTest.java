@@ -158,6 +158,26 @@ class StoredRunsTest {
   }
 
   @Test
+  void anOlderFailureThatWasOnlyRecordedDoesNotPassEither() throws IOException {
+    String[] fuzz = {
+      "fuzz", "link/calm", "--seeds=1", "--no-canary", "--jobs=1", "--out=" + folder
+    };
+    InProcess.run(fuzz);
+    String minimal = Files.readString(Release.FIRST.file("failures/primary-backup.yaml"));
+    String recording =
+        minimal.substring(0, minimal.indexOf("found:"))
+            + "recorded: { version: 0.1.0+587f5d9, fingerprint: d2064ed224f4fd69 }";
+    Path entry = Files.createDirectories(folder.resolve("link-calm/fuzz/graveyard/older"));
+    Path found = Files.writeString(entry.resolve("found.yaml"), recording);
+    Path ofAnyRun = Files.writeString(folder.resolve("scenario.yaml"), recording);
+
+    assertThat(InProcess.run("run", ofAnyRun.toString(), "--no-files").exit()).isZero();
+    assertThat(InProcess.run("run", found.toString(), "--no-files").exit()).isEqualTo(1);
+    assertThat(InProcess.run(fuzz).output())
+        .containsPattern("still fails +primary-backup/loss-within-lag");
+  }
+
+  @Test
   void anOlderRecordingWithAnotherVerdictIsUndecided() throws IOException {
     String recording =
         Files.readString(Release.COMPAT.resolve("587f5d9e/recordings/raft/scenario.yaml"));
@@ -170,6 +190,7 @@ class StoredRunsTest {
 
     assertThat(done.output())
         .containsIgnoringWhitespaces("another verdict: pass, recorded as violation")
+        .containsIgnoringWhitespaces("earlier 'semantics'")
         .doesNotContainIgnoringCase("nondeterminis");
     assertThat(done.exit()).isEqualTo(2);
 

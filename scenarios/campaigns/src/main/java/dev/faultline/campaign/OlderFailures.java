@@ -18,16 +18,25 @@ public final class OlderFailures {
 
   private OlderFailures() {}
 
-  /** A schedule is exempt, because its run does not depend on the seed. */
+  /** A recording does not say whether it is of a failure; only its file's name or place does. */
   public static boolean includes(Scenario scenario) {
-    return scenario.found().isPresent()
+    return scenario.found().isPresent() && hasOtherTiming(scenario);
+  }
+
+  /** A schedule is exempt, because its run does not depend on the seed. */
+  private static boolean hasOtherTiming(Scenario scenario) {
+    return scenario.isStored()
         && scenario.schedule().isEmpty()
         && scenario.semantics() != Semantics.CURRENT;
   }
 
-  /** Returns an older failure with the first seed that fails, and any other scenario unchanged. */
+  /**
+   * Returns an older failure with the first seed that fails, and a current one unchanged.
+   *
+   * @param scenario a failure, either minimal or as it was recorded
+   */
   public static Scenario withFailingSeed(Scenario scenario, SeedRunner runner) {
-    return LongStream.range(0, includes(scenario) ? SEEDS : 0)
+    return LongStream.range(0, hasOtherTiming(scenario) ? SEEDS : 0)
         .mapToObj(offset -> scenario.withSeed(scenario.seed() + offset))
         .filter(each -> runner.run(each).failed())
         .findFirst()
@@ -37,7 +46,7 @@ public final class OlderFailures {
   /** Like {@link #withFailingSeed(Scenario, SeedRunner)}, and a seed that hangs fails too. */
   public static Scenario withFailingSeed(
       Scenario scenario, Protocols protocols, Duration hangTimeout, BooleanSupplier isCancelled) {
-    if (!includes(scenario)) {
+    if (!hasOtherTiming(scenario)) {
       return scenario;
     }
     try {

@@ -30,8 +30,10 @@ public record OwnSeedRun(CampaignResult result, List<String> doubts) {
       return Optional.empty();
     }
     Scenario scenario =
-        OlderFailures.withFailingSeed(
-            plan.scenario(), plan.protocols(), plan.settings().hangTimeout(), isCancelled);
+        OlderFailures.includes(plan.scenario())
+            ? OlderFailures.withFailingSeed(
+                plan.scenario(), plan.protocols(), plan.settings().hangTimeout(), isCancelled)
+            : plan.scenario();
     CampaignSettings settings =
         new CampaignSettings(
             new Seeds(scenario.seed(), 1),

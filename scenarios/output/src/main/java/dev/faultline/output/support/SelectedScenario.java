@@ -8,6 +8,7 @@ import dev.faultline.diagnostic.Diagnostic;
 import dev.faultline.diagnostic.Diagnostics;
 import dev.faultline.execution.Execution;
 import dev.faultline.execution.ScenarioDiagnostics;
+import dev.faultline.output.fuzz.CampaignFolder;
 import dev.faultline.scenario.Protocols;
 import dev.faultline.scenario.Scenario;
 import dev.faultline.scenario.budget.FaultBudgetCheck;
@@ -86,7 +87,8 @@ public final class SelectedScenario {
 
   /** Returns the options with the seed that reproduces an older failure, if its own does not. */
   public Optional<ScenarioOptions> withFailingSeed(CliEnvironment environment) {
-    return options.seed().isPresent() || drawn
+    boolean isFailure = scenario.found().isPresent() || file.endsWith(CampaignFolder.FOUND);
+    return !isFailure || options.seed().isPresent() || drawn
         ? Optional.empty()
         : Optional.of(
                 OlderFailures.withFailingSeed(
