@@ -1,6 +1,8 @@
 package dev.faultline.junit;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -9,7 +11,22 @@ import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Finds the test that has called this package, whose name the folder of its failures gets. */
 final class CallingTest {
+  /** For each test, the number of each list of overrides that it has used in this JVM. */
+  private static final Map<String, Map<List<String>, Integer>> VARIANTS = new HashMap<>();
+
   private CallingTest() {}
+
+  /**
+   * Like {@link #name}, but with a number from a test's second list of overrides on. Otherwise the
+   * invocations of a parameterized test would overwrite each other's failures.
+   */
+  static synchronized String nameFor(List<String> overrides) {
+    String test = name();
+    Map<List<String>, Integer> numbers = VARIANTS.computeIfAbsent(test, any -> new HashMap<>());
+    numbers.putIfAbsent(List.copyOf(overrides), numbers.size() + 1);
+    int number = numbers.getOrDefault(overrides, 1);
+    return number == 1 ? test : test + "-" + number;
+  }
 
   /**
    * Returns {@code Class.method} of the nearest caller that is a test, or else of the nearest

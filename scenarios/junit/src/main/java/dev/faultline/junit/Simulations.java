@@ -46,7 +46,7 @@ public final class Simulations {
   private int seeds = 100;
   private long firstSeed = FIRST_SEED;
   private int stopAfter = 3;
-  private Duration patience = Swarm.DEFAULT_HANG_TIMEOUT;
+  private Duration hangTimeout = Swarm.DEFAULT_HANG_TIMEOUT;
   private boolean swarm;
   private Optional<String> folder = Optional.empty();
 
@@ -117,8 +117,8 @@ public final class Simulations {
    * Sets the timeout after which a handler or a check counts as hanging, which fails and ends the
    * test. The default is 10 s. A test of a single seed has no timeout.
    */
-  public Simulations patience(Duration longest) {
-    patience = longest;
+  public Simulations hangTimeout(Duration longest) {
+    hangTimeout = longest;
     return this;
   }
 
@@ -170,7 +170,7 @@ public final class Simulations {
             : asked;
     boolean regression = minimal && range.first() == scenario.seed();
     // A single seed has no timeout, so that a debugger can stop in its handlers.
-    Duration timeout = range.count() == 1 ? NO_TIMEOUT : patience;
+    Duration timeout = range.count() == 1 ? NO_TIMEOUT : hangTimeout;
     TestResults findings =
         new TestResults(
             range,
@@ -216,7 +216,7 @@ public final class Simulations {
     TestFailureFileWriter files = failureFiles();
     return SeedSystemProperties.only().isPresent()
         ? seed -> debuggedScenario(scenario, seed, files)
-        : new Swarm(subject.protocols()).withHangTimeout(patience).scenarios(scenario);
+        : new Swarm(subject.protocols()).withHangTimeout(hangTimeout).scenarios(scenario);
   }
 
   private Scenario debuggedScenario(Scenario base, long seed, TestFailureFileWriter files) {
@@ -237,7 +237,7 @@ public final class Simulations {
   public SeedRun check(Scenario scenario) {
     SeedRun run = new SeedRunner(subject.protocols()).run(scenario);
     if (TestResults.failed(run)) {
-      throw new AssertionFailedError(failureText(scenario, patience).of(run));
+      throw new AssertionFailedError(failureText(scenario, hangTimeout).of(run));
     }
     return run;
   }
@@ -247,6 +247,6 @@ public final class Simulations {
   }
 
   private TestFailureFileWriter failureFiles() {
-    return TestFailureFileWriter.below(folder.orElseGet(CallingTest::name));
+    return TestFailureFileWriter.below(folder.orElseGet(() -> CallingTest.nameFor(overrides)));
   }
 }

@@ -83,6 +83,21 @@ final class Fixture {
     }
   }
 
+  static class Variants {
+    @TestFactory
+    Stream<DynamicTest> flawed() {
+      return Stream.concat(with("about=first"), with("about=second"));
+    }
+
+    private static Stream<DynamicTest> with(String setting) {
+      return Simulations.of(Path.of("src/test/resources", FORGOTTEN_VOTE))
+          .with(setting)
+          .from(100)
+          .seeds(1)
+          .tests();
+    }
+  }
+
   static class Prepared {
     @BeforeEach
     void limitTheSeeds() {
@@ -130,7 +145,7 @@ final class Fixture {
     Stream<DynamicTest> neverReturns() {
       return Simulations.of(new ProbeProtocol())
           .with("system.config.behaviour=looping", "fuzz.faults=[]", "fuzz.loss=0%")
-          .patience(Duration.ofMillis(200))
+          .hangTimeout(Duration.ofMillis(200))
           .seeds(5)
           .tests();
     }

@@ -63,7 +63,7 @@ class ProgramSimulationsTest {
     TestResult first =
         simulations()
             .with("system.config.args=[hang]")
-            .patience(Duration.ofSeconds(1))
+            .hangTimeout(Duration.ofSeconds(1))
             .stopAfter(1)
             .findings()
             .toList()

@@ -213,6 +213,19 @@ class SimulationTestTest {
   }
 
   @Test
+  void eachVariantOfATestHasItsOwnFolder() {
+    assertThat(Invocations.of(Fixture.Variants.class))
+        .flatMap(invocation -> invocation.failure().stream().toList())
+        .satisfiesExactly(
+            first ->
+                assertThat(first)
+                    .contains(folder.resolve("Variants.flawed/forgotten-vote").toString()),
+            second ->
+                assertThat(second)
+                    .contains(folder.resolve("Variants.flawed-2/forgotten-vote").toString()));
+  }
+
+  @Test
   void aHandlerThatNeverReturnsIsTheLastFailure() {
     Invocation last = Invocations.of(Fixture.Endless.class).getLast();
     assertThat(last.name()).as("%s", last.failure()).matches("seed [0-9]");
