@@ -79,7 +79,8 @@ class BaselineRunTest {
         run(closedLoop.settings().replaying(original.actions(), original.operations()));
 
     assertThat(succeededWithoutFaults(replayed)).isEqualTo(succeededWithoutFaults(original));
-    assertThat(replayed.traffic().disruptions()).isEqualTo(original.traffic().disruptions());
+    assertThat(replayed.traffic().computeDisruptions())
+        .isEqualTo(original.traffic().computeDisruptions());
   }
 
   @Test

@@ -54,19 +54,6 @@ public record Disruptions(
     servedAfter = Collections.unmodifiableMap(new TreeMap<>(servedAfter));
   }
 
-  /** Creates an instance that has outages but no per-second operation counts. */
-  public Disruptions(long outageThreshold, long lastSuccess, List<OperationSummary.Span> outages) {
-    this(
-        outageThreshold,
-        false,
-        lastSuccess,
-        outages,
-        List.of(),
-        new TreeMap<>(),
-        BlockedTime.NONE,
-        Optional.empty());
-  }
-
   /** Returns the latency from which an operation counts as hung, given the outage threshold. */
   public static long hang(long outageThreshold) {
     return Math.max(SHORTEST_HANG, outageThreshold);

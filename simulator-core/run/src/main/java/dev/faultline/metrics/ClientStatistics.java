@@ -68,8 +68,8 @@ public sealed interface ClientStatistics
     return breakdown().measured();
   }
 
-  /** Returns the outages and the losses per time bucket. */
-  default Disruptions disruptions() {
+  /** Returns the outages, and the losses over time. The first call may simulate the baseline. */
+  default Disruptions computeDisruptions() {
     return breakdown().computeDisruptions();
   }
 

@@ -59,7 +59,7 @@ record FaultSloIntervalSelector(
                     entry.succeeded() && !latency.threshold().admits((double) entry.latency()))
                 .count();
     double share = Math.min(Disruptions.SLOW_SHARE, latency.tolerated());
-    return ClientStatistics.of(ending).disruptions().slowUntil(until, next, slow, share);
+    return ClientStatistics.of(ending).computeDisruptions().slowUntil(until, next, slow, share);
   }
 
   /** Returns the fault's own duration as an interval, which a long recovery cannot dilute. */

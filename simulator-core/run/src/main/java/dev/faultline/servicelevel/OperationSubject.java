@@ -2,6 +2,7 @@ package dev.faultline.servicelevel;
 
 import dev.faultline.figures.MetricSubject;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -34,14 +35,16 @@ public record OperationSubject(
    * Returns a short name: {@code shard 2, write, clients in east-us}, or {@code all operations}.
    */
   public String name() {
+    return nameWith(OperationSubject::name);
+  }
+
+  /** Like {@link #name()}, with another name for its part. */
+  String nameWith(Function<MetricSubject, String> partName) {
     return isAll()
         ? "all operations"
         : String.join(
             ", ",
-            Stream.of(
-                    part.map(OperationSubject::name),
-                    operation,
-                    place.map(where -> "clients in " + where))
+            Stream.of(part.map(partName), operation, place.map(where -> "clients in " + where))
                 .flatMap(Optional::stream)
                 .toList());
   }

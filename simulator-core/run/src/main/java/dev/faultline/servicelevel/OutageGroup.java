@@ -119,13 +119,7 @@ public record OutageGroup(List<SubjectOutage> outages) {
     if (isTotal()) {
       return subject.name();
     }
-    String name =
-        subject
-            .part()
-            .map(part ->
-                parts(part) + subject.name().substring(OperationSubject.name(part).length()))
-            .orElseGet(subject::name);
-    return name + " (" + percent(share()) + " of the load)";
+    return subject.nameWith(this::parts) + " (" + percent(share()) + " of the load)";
   }
 
   private String parts(MetricSubject longest) {

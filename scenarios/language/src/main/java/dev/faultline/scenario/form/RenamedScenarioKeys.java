@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The former names of scenario keys. The loader replaces them by the current names, which are the
- * only ones that other code, messages and written files use.
+ * only ones in a loaded scenario and in written files.
  *
  * @param currentByFormer the current name of each renamed key
  */
