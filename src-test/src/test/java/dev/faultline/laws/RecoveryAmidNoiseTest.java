@@ -60,6 +60,30 @@ class RecoveryAmidNoiseTest {
     assertThat(run(BURSTY_LINKS, "seed=" + seed).violations()).isEmpty();
   }
 
+  /**
+   * Each fault changes which operations the network's bursts meet. In about one seed of 40, several
+   * bursts still form one long dip.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{ at: 4s, slow: { target: follower, by: 1us } }      | 4s",
+        "{ at: 4s, for: 3s, crash: { target: [n1, n2, n3] } } | 8s"
+      })
+  void theOutagesOfABurstyNetworkAreNoLateEffectsOfOtherFaults(String fault, String limit) {
+    for (int seed = 1; seed <= 2; seed++) {
+      RunResult result =
+          run(
+              BURSTY_LINKS.replace("< 4s", "< " + limit),
+              "seed=" + seed,
+              "workload.timeout=200ms",
+              "faults=[" + fault + "]");
+
+      assertThat(result.violations()).as("seed %d", seed).isEmpty();
+    }
+  }
+
   /** With the longer timeout, the requests to the crashed server still hang at the end. */
   @ParameterizedTest
   @CsvSource({"5s, 1", "5s, 2", "5s, 3", "30s, 1", "30s, 2", "30s, 3"})

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Questions about the core systems whose answers are known from their papers or from real systems.
@@ -34,6 +37,35 @@ class KnownAnswersTest {
       """;
 
   @TempDir private Path folder;
+
+  @Test
+  void aWriteIsSentOnlyUntilItsTimeout() throws IOException {
+    String yaml =
+        """
+        duration: 8s
+        system: { protocol: raft, nodes: 3 }
+        workload: { clients: 1, timeout: 500ms }
+        operations: [{ at: 1500ms, client: c1, put: { key: k1, value: v1 } }]
+        faults: [{ at: 1s, for: 6s, crash: { target: all } }]
+        checks: [{ messages: { ClientRequest: "<= 3" } }]
+        """;
+
+    assertThat(run(yaml)).containsPattern("✓ [^✓]*ClientRequest");
+  }
+
+  /** One seed runs the scenario as written, and the others are drawn. */
+  @ParameterizedTest
+  @CsvSource({
+    "raft/add-dead-server, raft/add-given-up",
+    "two-phase-commit/calm, two-phase-commit/read-only-vote"
+  })
+  void drawnSeedsReachARareCase(String scenario, String goal) {
+    String json =
+        InProcess.runConcise("fuzz", scenario, "--seeds=20", "--json", "--out=" + folder).output();
+
+    JsonNode goals = JsonMapper.shared().readTree(json).at("/campaigns/0/coverage/sometimes");
+    assertThat(goals.required(goal).required("seeds").asInt()).isGreaterThan(1);
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "multi-paxos"})

@@ -177,7 +177,7 @@ class BurstRecoveryTest extends GatesFixture {
    * before the spike, and about a tenth after it.
    */
   @ParameterizedTest
-  @ValueSource(ints = {1098, 1105, 1190})
+  @ValueSource(ints = {1098, 1105, 1113, 1190})
   void theUsualLossesOfAShortQueueDoNotProlongASpike(int seed) {
     assertThat(Verdicts.of(afterSpike(seed, "7.5/s"))).isIn("pass", "weak");
     assertThat(Verdicts.of(afterSpike(seed, "13/s"))).startsWith("violation");

@@ -1,6 +1,6 @@
 package dev.faultline.campaign.score;
 
-/** Student's t distribution in portable arithmetic. */
+/** Student's t distribution with {@link StrictMath}; the libraries' results can differ by JVM. */
 final class StudentT {
   /** Enough halvings for the precision of a double. */
   private static final int BISECTIONS = 60;
