@@ -173,8 +173,11 @@ class StoredRunsTest {
 
     assertThat(InProcess.run("run", ofAnyRun.toString(), "--no-files").exit()).isZero();
     assertThat(InProcess.run("run", found.toString(), "--no-files").exit()).isEqualTo(1);
+    assertThat(InProcess.run("run", ofAnyRun.toString(), "--no-files", "--seed", "909").exit())
+        .isEqualTo(1);
     assertThat(InProcess.run(fuzz).output())
-        .containsPattern("still fails +primary-backup/loss-within-lag");
+        .containsPattern("still fails +primary-backup/loss-within-lag")
+        .contains("found.yaml --seed 909");
   }
 
   @Test

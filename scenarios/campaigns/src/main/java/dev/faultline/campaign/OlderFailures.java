@@ -18,13 +18,16 @@ public final class OlderFailures {
 
   private OlderFailures() {}
 
-  /** A recording does not say whether it is of a failure; only its file's name or place does. */
+  /** Returns whether it is an older minimal failure. A recorded one is recognized by its file. */
   public static boolean includes(Scenario scenario) {
     return scenario.found().isPresent() && hasOtherTiming(scenario);
   }
 
-  /** A schedule is exempt, because its run does not depend on the seed. */
-  private static boolean hasOtherTiming(Scenario scenario) {
+  /**
+   * Returns whether a version with other simulated behaviour has stored it. A schedule is exempt,
+   * because its run does not depend on the seed.
+   */
+  public static boolean hasOtherTiming(Scenario scenario) {
     return scenario.isStored()
         && scenario.schedule().isEmpty()
         && scenario.semantics() != Semantics.CURRENT;

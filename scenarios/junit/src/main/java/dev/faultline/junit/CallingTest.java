@@ -17,7 +17,7 @@ final class CallingTest {
   private CallingTest() {}
 
   /**
-   * Like {@link #name}, but with a number from a test's second list of overrides on. Otherwise the
+   * Like {@link #name}, but appends a number for each further list of overrides. Otherwise the
    * invocations of a parameterized test would overwrite each other's failures.
    */
   static synchronized String nameFor(List<String> overrides) {

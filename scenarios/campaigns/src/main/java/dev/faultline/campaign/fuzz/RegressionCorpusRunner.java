@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
 /** Runs the regression corpus: the failures of earlier campaigns. */
@@ -151,7 +152,7 @@ final class RegressionCorpusRunner {
     switch (end) {
       case WatchdogFuture.End.Done<SeedRun>(SeedRun run) -> recordOutcome(file, run);
       case WatchdogFuture.End.Stuck<SeedRun>(Hang hang) ->
-          regressions.add(new RegressionFailure.Hung(file, hang));
+          regressions.add(new RegressionFailure.Hung(file, hang, seedToState(hang.scenario())));
       case WatchdogFuture.End.Threw<SeedRun>(Throwable thrown) -> recordOutcome(file, thrown);
       case WatchdogFuture.End.Skipped<SeedRun> skip -> skipped++;
     }
@@ -170,13 +171,21 @@ final class RegressionCorpusRunner {
     if (violation.map(Violation::check).filter(fixedSettings::skips).isPresent()) {
       listener.note("regression corpus: " + file + " violates only a check in skipChecks");
     } else if (violation.isPresent()) {
-      regressions.add(new RegressionFailure.Violated(file, violation.get()));
+      regressions.add(
+          new RegressionFailure.Violated(file, violation.get(), seedToState(run.scenario())));
     } else if (run.outcome() == SeedOutcome.UNDECIDED) {
       listener.note(
           "regression corpus: " + file + " is undecided: " + UndecidedSeed.of(run).reason());
     } else {
       fixed++;
     }
+  }
+
+  /** Outside the corpus, a recording is not known to be a failure, and runs only its own seed. */
+  private static OptionalLong seedToState(Scenario failed) {
+    return OlderFailures.hasOtherTiming(failed) && failed.found().isEmpty()
+        ? OptionalLong.of(failed.seed())
+        : OptionalLong.empty();
   }
 
   List<RegressionFailure> regressions() {

@@ -290,31 +290,31 @@ record FuzzFailureWriter(
   /** Returns the finding for a regression corpus scenario that still fails. Writes nothing. */
   Finding describe(RegressionFailure regression) {
     return switch (regression) {
-      case RegressionFailure.Violated(Path file, Violation violation) ->
-          regression(
-              file,
-              regression.check(),
-              violation.message(),
-              violation.headline(),
-              FuzzFailureFormatter.of(violation));
-      case RegressionFailure.Hung(Path file, Hang hang) ->
-          regression(
-              file,
-              regression.check(),
-              hang.describe(),
-              hang.describe(),
-              FuzzFailureFormatter.of(hang));
+      case RegressionFailure.Violated violated -> {
+        Violation violation = violated.violation();
+        yield regression(
+            regression,
+            violation.message(),
+            violation.headline(),
+            FuzzFailureFormatter.of(violation));
+      }
+      case RegressionFailure.Hung hung -> {
+        Hang hang = hung.hang();
+        yield regression(
+            regression, hang.describe(), hang.describe(), FuzzFailureFormatter.of(hang));
+      }
     };
   }
 
   private Finding regression(
-      Path file, String check, String message, String headline, String details) {
+      RegressionFailure failure, String message, String headline, String details) {
+    Path file = failure.file();
     // A scenario inside a failure's folder takes the folder's name.
     Path parent = file.getParent();
     Path named = parent == null || parent.endsWith(CampaignFolder.GRAVEYARD) ? file : parent;
     return new Finding(
         Finding.Kind.GRAVEYARD,
-        check,
+        failure.check(),
         "graveyard/" + named.getFileName(),
         message,
         details,
@@ -322,7 +322,8 @@ record FuzzFailureWriter(
         0,
         OptionalInt.empty(),
         file,
-        command("run", file),
+        command("run", file)
+            + (failure.seed().isPresent() ? " --seed " + failure.seed().getAsLong() : ""),
         Optional.empty(),
         headline);
   }
