@@ -19,13 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Selects the SQL statements and HTTP requests for an explanation. Repetitions that ended alike
+ * Selects the statements, commands and requests for an explanation. Repetitions that ended alike
  * share a sentence.
  */
 final class ExchangeDescriber {
@@ -37,6 +38,7 @@ final class ExchangeDescriber {
   private final ExplanationSentenceSelector builder;
   private final Collection<Long> events;
   private final long until;
+  private final List<Recording.Stop> stops;
   private final Map<Exchange, Occurrence> occurrences = new LinkedHashMap<>();
   private final Set<Exchange> described = new HashSet<>();
   private final Set<Object> describedKinds = new HashSet<>();
@@ -58,6 +60,7 @@ final class ExchangeDescriber {
     this.builder = builder;
     this.events = events;
     this.until = until;
+    this.stops = recording.stops();
     recording.happenings().forEach(this::index);
   }
 
@@ -82,20 +85,45 @@ final class ExchangeDescriber {
   }
 
   /**
-   * Describes the exchanges since a time that mention a value, and returns their segments. If they
-   * are too many, SELECTs are left out first.
+   * Describes the exchanges since a time that mention a value, and returns their segments. A
+   * duplicate may be the violation, so statements that changed rows never share a sentence.
    */
   Set<Step> describeMentions(String value, Pattern pattern, long from, int most) {
+    return describeGroups(
+        groups(
+            each -> each.exchange().sent() >= from && mentions(each, pattern),
+            each -> each.exchange().hasChangedRows() ? each.exchange() : each.exchange().client()),
+        value,
+        pattern,
+        most);
+  }
+
+  /**
+   * Describes the exchanges of all clients that mention a key, and returns whether there are any. A
+   * server may lose the key in a restart, so no sentence spans one.
+   */
+  boolean describeKey(String key, int most) {
+    Pattern word = Pattern.compile("(?<![A-Za-z0-9])" + Pattern.quote(key) + "(?![A-Za-z0-9])");
     List<List<Occurrence>> groups =
-        groups(each ->
-            each.exchange().sent() >= from
-                && (pattern.matcher(each.exchange().request()).find()
-                    || hasInBytes(each, pattern)));
-    Map<Boolean, List<List<Occurrence>>> byIsSelect =
+        groups(
+            each -> mentions(each, word),
+            each -> each.exchange().hasChangedRows() ? each.exchange() : earlierStops(each));
+    describeGroups(groups, key, word, most);
+    return !groups.isEmpty();
+  }
+
+  private static boolean mentions(Occurrence each, Pattern pattern) {
+    return pattern.matcher(each.exchange().request()).find() || hasInBytes(each, pattern);
+  }
+
+  /** If the groups are too many, reads are left out first. */
+  private Set<Step> describeGroups(
+      List<List<Occurrence>> groups, String value, Pattern pattern, int most) {
+    Map<Boolean, List<List<Occurrence>>> byIsRead =
         groups.stream()
-            .collect(Collectors.partitioningBy(group -> group.getFirst().exchange().isSelect()));
-    List<List<Occurrence>> kept = ends(byIsSelect.getOrDefault(false, List.of()), most);
-    kept.addAll(ends(byIsSelect.getOrDefault(true, List.of()), most - kept.size()));
+            .collect(Collectors.partitioningBy(group -> group.getFirst().exchange().isRead()));
+    List<List<Occurrence>> kept = ends(byIsRead.getOrDefault(false, List.of()), most);
+    kept.addAll(ends(byIsRead.getOrDefault(true, List.of()), most - kept.size()));
     for (List<Occurrence> group : kept) {
       boolean isVisible = pattern.matcher(group.getFirst().exchange().describe()).find();
       describe(group, isVisible ? "" : ", about " + value);
@@ -104,6 +132,12 @@ final class ExchangeDescriber {
         .flatMap(List::stream)
         .flatMap(each -> each.arrivals().stream())
         .collect(Collectors.toSet());
+  }
+
+  private long earlierStops(Occurrence each) {
+    return stops.stream()
+        .filter(stop -> stop.node().equals(each.exchange().server()) && stop.event() < each.event())
+        .count();
   }
 
   /** The first exchanges show where a value came from, and the last what became of it. */
@@ -134,6 +168,7 @@ final class ExchangeDescriber {
 
   private boolean isProblem(Exchange exchange) {
     return exchange.hasFailed()
+        || (exchange.isAbandoned() && !exchange.isRoutine())
         || exchange.waited() >= LONG_WAIT
         // The end of a run interrupts whatever was sent last.
         || (!exchange.isAnswered() && !exchange.isRoutine() && until - exchange.sent() > LONG_WAIT);
@@ -171,13 +206,18 @@ final class ExchangeDescriber {
   }
 
   private List<List<Occurrence>> groups(Predicate<Occurrence> isWanted) {
+    return groups(isWanted, each -> each.exchange().client());
+  }
+
+  /** Groups the exchanges that are not yet described, by their kind and a further property. */
+  private List<List<Occurrence>> groups(
+      Predicate<Occurrence> isWanted, Function<Occurrence, Object> property) {
     Map<Object, List<Occurrence>> groups = new LinkedHashMap<>();
     for (Occurrence each : occurrences.values()) {
       if (!described.contains(each.exchange()) && isWanted.test(each)) {
         groups
             .computeIfAbsent(
-                List.of(each.exchange().client(), each.exchange().kind()),
-                kind -> new ArrayList<>())
+                List.of(each.exchange().kind(), property.apply(each)), kind -> new ArrayList<>())
             .add(each);
       }
     }

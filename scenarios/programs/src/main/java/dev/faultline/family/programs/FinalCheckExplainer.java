@@ -14,13 +14,21 @@ import dev.faultline.values.NodeId;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Explains a failed final check by the operations that its message names, and the faults since the
- * first of them. The last events before the check's failure are only its own queries.
+ * Explains a failed final check by the operations or else the keys that its message names, and the
+ * faults since the first of them. The last events before the check's failure are only its own
+ * queries.
  */
 record FinalCheckExplainer(ExplanationInput account, Violation violation) {
+  private static final int MAX_KEYS = 2;
+  private static final int MAX_EXCHANGES = 10;
+
+  /** Matches a word such as {@code k1} or {@code order-17}. */
+  private static final Pattern IDENTIFIER = Pattern.compile("\\b[A-Za-z]++[-_:]?\\d[\\w-]*+");
 
   Story story() {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
@@ -29,8 +37,9 @@ record FinalCheckExplainer(ExplanationInput account, Violation violation) {
         new ProgramOperationDescriber(account, builder, violation.time(), named.size());
     named.forEach(operation -> sentences.describe(operation, Priority.SUBJECT));
     long from = named.isEmpty() ? 0 : named.getFirst().invoked();
+    boolean hasSubject = !named.isEmpty() || describeKeys(sentences.exchanges());
     sentences.exchanges().describeProblems(from);
-    if (named.isEmpty()) {
+    if (!hasSubject) {
       sentences.exchanges().describeLastWrites();
       sentences.exchanges().describeFrequent(from);
     }
@@ -59,5 +68,25 @@ record FinalCheckExplainer(ExplanationInput account, Violation violation) {
             .collect(Collectors.joining("\n")),
         builder.steps(Story.MAX_DETAILED_STEPS),
         Picture.of(account, events, relevant.faults()));
+  }
+
+  /**
+   * Describes the traffic that mentions the message's identifiers, and returns whether any does.
+   */
+  private boolean describeKeys(ExchangeDescriber exchanges) {
+    List<String> keys =
+        IDENTIFIER
+            .matcher(violation.message())
+            .results()
+            .map(MatchResult::group)
+            .filter(word -> account.system().stream().noneMatch(node -> node.name().equals(word)))
+            .distinct()
+            .limit(MAX_KEYS)
+            .toList();
+    boolean isMentioned = false;
+    for (String key : keys) {
+      isMentioned |= exchanges.describeKey(key, MAX_EXCHANGES / keys.size());
+    }
+    return isMentioned;
   }
 }

@@ -27,6 +27,32 @@ class ExchangeDescriberTest {
   }
 
   @Test
+  void twoWritesOfAValueNeverShareASentence() {
+    connection.client(PostgresMessages.START_UP);
+    connection.server(PostgresMessages.IDLE);
+    for (int i = 0; i < 2; i++) {
+      statement("SELECT 'c1-1'", "SELECT 1");
+      statement("INSERT INTO t VALUES ('c1-1')", "INSERT 0 1");
+    }
+
+    assertThat(sentences(all -> all.describeMentions("c1-1", Pattern.compile("c1-1"), 0, 9)))
+        .containsExactly(
+            "n1 to n2: SELECT 'c1-1' -> 1 row (and 1 more like it until 0.000 s)",
+            "n1 to n2: INSERT INTO t VALUES ('c1-1') -> 1 row",
+            "n1 to n2: INSERT INTO t VALUES ('c1-1') -> 1 row");
+  }
+
+  @Test
+  void aKeyIsFoundAsAWholeWord() {
+    exchange("GET /k10", 0, "200", "");
+    exchange("GET /quota:k1", 0, "200", "");
+
+    assertThat(sentences(all -> assertThat(all.describeKey("k1", 9)).isTrue()))
+        .containsExactly("n1 to n2: GET /quota:k1 -> 200");
+    assertThat(sentences(all -> assertThat(all.describeKey("k2", 9)).isFalse())).isEmpty();
+  }
+
+  @Test
   void anOutageShowsProblemsAndRepetitions() {
     exchange("GET /failing", 0, "503", "");
     exchange("GET /slow", 2_000, "200", "");

@@ -2,6 +2,7 @@ package dev.faultline.family.programs.traffic;
 
 import dev.faultline.program.wire.TcpSegment;
 import dev.faultline.trace.DecodedSegment;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -11,19 +12,28 @@ final class Connection {
   private static final int MAX_OPENING = 64;
 
   private final Transcript transcript;
+  private final Map<String, Transaction> prepared;
   private @Nullable Conversation conversation;
   private String opening = "";
   private boolean isOpaque;
   private boolean hasClientEnded;
   private boolean hasServerEnded;
 
-  Connection(Transcript transcript) {
+  /**
+   * @param prepared the server's prepared transactions by their identifiers, which all of its
+   *     connections share
+   */
+  Connection(Transcript transcript, Map<String, Transaction> prepared) {
     this.transcript = transcript;
+    this.prepared = prepared;
   }
 
   Optional<DecodedSegment> decode(long time, boolean isFromClient, TcpSegment segment) {
     transcript.beginSegment(time);
     if (segment instanceof TcpSegment.Fin || segment instanceof TcpSegment.Rst) {
+      if (isFromClient && !hasServerEnded) {
+        transcript.clientClosed();
+      }
       hasClientEnded |= isFromClient;
       hasServerEnded |= !isFromClient;
       if (hasServerEnded) {
@@ -65,9 +75,11 @@ final class Connection {
     }
     String received = opening + bytes;
     if (PostgresConversation.opens(received)) {
-      conversation = new PostgresConversation(transcript);
+      conversation = new PostgresConversation(transcript, prepared);
     } else if (HttpConversation.opens(received)) {
       conversation = new HttpConversation(transcript);
+    } else if (RedisConversation.opens(received)) {
+      conversation = new RedisConversation(transcript);
     } else {
       opening = received;
       return received.length() < MAX_OPENING;

@@ -3,6 +3,8 @@ package dev.faultline.family.programs.traffic;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,10 @@ public final class Exchange {
   private boolean isError;
   private long waited;
   private @Nullable Transaction transaction;
+  private boolean hasReachedClient;
+
+  /** When the client closed the connection, if it was still waiting for the answer then. */
+  private OptionalLong abandoned = OptionalLong.empty();
 
   /**
    * @param name a few words, such as {@code "UPDATE orders"}
@@ -55,6 +61,40 @@ public final class Exchange {
     isError = failed;
     waited = Math.max(0, time - Math.max(arrived, previousAnswer));
     lockWait.end(time);
+  }
+
+  /** Notes that the client has received a part of the answer. */
+  void answerArrived() {
+    hasReachedClient = isAnswered();
+  }
+
+  boolean hasReachedClient() {
+    return hasReachedClient;
+  }
+
+  /** A client that ends its stream with the request may still read the answer. */
+  void clientClosed(long time) {
+    if (!hasReachedClient && time - sent >= MIN_WAIT) {
+      abandoned = OptionalLong.of(time);
+    }
+  }
+
+  /** Returns whether the client closed the connection while it waited for the answer. */
+  public boolean isAbandoned() {
+    return abandoned.isPresent();
+  }
+
+  /** Returns this request or the commit of its transaction, if the client abandoned it. */
+  private Optional<Exchange> abandonedRequest() {
+    return isAbandoned()
+        ? Optional.of(this)
+        : Optional.ofNullable(transaction).flatMap(Transaction::abandonedCommit);
+  }
+
+  private String abandonment() {
+    String closed =
+        client + " closed the connection at " + NumberFormats.moment(abandoned.orElseThrow());
+    return isAnswered() ? ", but " + closed + " and never learned of that" : "; " + closed;
   }
 
   LockWaitTime lockWait() {
@@ -91,8 +131,9 @@ public final class Exchange {
     return isRoutine;
   }
 
-  public boolean isSelect() {
-    return name.startsWith("SELECT");
+  /** Returns whether it is a SELECT of SQL, or a common read of Redis. */
+  public boolean isRead() {
+    return name.matches("SELECT.*|[HM]?GET|HGETALL|EXISTS|P?TTL");
   }
 
   /** Returns false if the change is known to be rolled back. */
@@ -123,6 +164,7 @@ public final class Exchange {
         name,
         VARYING.matcher(request).replaceAll("#"),
         answerName,
+        abandonedRequest().isPresent(),
         transaction == null ? Transaction.State.IMPLICIT : transaction.state());
   }
 
@@ -146,6 +188,7 @@ public final class Exchange {
     return ShownText.shortened(request, ShownText.MAX_IN_SENTENCE)
         + " -> "
         + ShownText.shortened(outcome(), ShownText.MAX_IN_SENTENCE)
-        + (transaction == null || isError ? "" : transaction.clause());
+        + (transaction == null || isError ? "" : transaction.clause())
+        + abandonedRequest().map(Exchange::abandonment).orElse("");
   }
 }

@@ -21,12 +21,16 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
   private static final Pattern ROW_COUNT = Pattern.compile("[A-Z]+(?: \\d+)? (\\d{1,18})");
 
   private final Transcript transcript;
+  private final Map<String, Transaction> prepared;
   private final Deque<Expected> expected = new ArrayDeque<>();
   private final List<String> results = new ArrayList<>();
   private final Deque<Savepoint> savepoints = new ArrayDeque<>();
   private Transaction transaction = new Transaction();
   private long rows;
   private boolean hasFailed;
+
+  /** Whether the client has ended the data of a COPY since its last Execute. */
+  private boolean hasEndedCopyData;
 
   /** A released one has no name. What followed it is still undone with an earlier one. */
   private record Savepoint(String name, Transaction part) {}
@@ -39,13 +43,15 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
 
   private record Types(Consumer<int[]> receiver) implements Expected {}
 
-  private record Ready() implements Expected {}
+  private record Ready(boolean followsCopyData) implements Expected {}
 
-  PostgresAnswers(Transcript transcript) {
+  PostgresAnswers(Transcript transcript, Map<String, Transaction> prepared) {
     this.transcript = transcript;
+    this.prepared = prepared;
   }
 
   void expectResult(Exchange exchange, SqlStatement statement) {
+    hasEndedCopyData = false;
     expected.add(new Request(exchange, statement, true));
   }
 
@@ -59,7 +65,11 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
   }
 
   void expectReady() {
-    expected.add(new Ready());
+    expected.add(new Ready(hasEndedCopyData));
+  }
+
+  void endCopyData() {
+    hasEndedCopyData = true;
   }
 
   /**
@@ -94,6 +104,7 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
       case 'C' -> result(completion(fields.text()));
       case 'I' -> result("ok");
       case 's' -> result(NumberFormats.count(rows, "row") + " so far");
+      case 'G' -> beginCopyIn();
       case 'E' -> error(fields);
       case 'N' -> transcript.note("notice", report(fields).text());
       case 'A' -> notification(fields);
@@ -117,6 +128,17 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
     }
   }
 
+  /** The server ignores a Sync between the Execute of a COPY and the end of its data. */
+  private void beginCopyIn() {
+    if (expected.peek() instanceof Request copy && copy.hasOneResult()) {
+      expected.remove();
+      while (expected.peek() instanceof Ready ready && !ready.followsCopyData()) {
+        expected.remove();
+      }
+      expected.push(copy);
+    }
+  }
+
   private void notification(PostgresFields fields) {
     fields.int32(); // the sender's process
     transcript.note("notification", "notification on " + fields.text());
@@ -128,9 +150,24 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
     if (tag.equals("BEGIN") || tag.equals("START TRANSACTION")) {
       transaction.enter(State.OPEN, transcript.now());
     } else if (tag.equals("COMMIT")) {
-      transaction.enter(State.COMMITTED, transcript.now());
+      transaction.commit(current().map(Request::exchange).orElse(null), transcript.now());
       endTransaction();
       return "committed";
+    } else if (tag.equals("PREPARE TRANSACTION")) {
+      transaction.enter(State.PREPARED, transcript.now());
+      transactionId(tag).ifPresent(id -> prepared.put(id, transaction));
+      endTransaction();
+      return "prepared";
+    } else if (tag.equals("COMMIT PREPARED")) {
+      transactionId(tag)
+          .map(prepared::remove)
+          .ifPresent(ended -> ended.commit(current().orElseThrow().exchange(), transcript.now()));
+      return "committed";
+    } else if (tag.equals("ROLLBACK PREPARED")) {
+      transactionId(tag)
+          .map(prepared::remove)
+          .ifPresent(ended -> ended.enter(State.ROLLED_BACK, transcript.now()));
+      return "rolled back";
     } else if (tag.equals("ROLLBACK")) {
       savepoint(tag)
           .ifPresentOrElse(
@@ -151,9 +188,15 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
   }
 
   private Optional<String> savepoint(String command) {
-    return expected.peek() instanceof Request request
-        ? request.statement().savepoint(command)
-        : Optional.empty();
+    return current().flatMap(request -> request.statement().savepoint(command));
+  }
+
+  private Optional<String> transactionId(String command) {
+    return current().flatMap(request -> request.statement().transactionId(command));
+  }
+
+  private Optional<Request> current() {
+    return expected.peek() instanceof Request request ? Optional.of(request) : Optional.empty();
   }
 
   private void rollBackTo(String name) {
@@ -247,6 +290,9 @@ final class PostgresAnswers implements PostgresMessageReader.Listener {
         transaction.enter(State.ROLLED_BACK, transcript.now());
       }
       endTransaction();
+    } else if (transaction.state() == State.IMPLICIT) {
+      // COMMIT AND CHAIN and ROLLBACK AND CHAIN begin a transaction, but their tags do not say so.
+      transaction.enter(State.OPEN, transcript.now());
     }
     results.clear();
     rows = 0;

@@ -48,9 +48,9 @@ final class PostgresConversation implements Conversation {
 
   private record Portal(SqlStatement statement, List<String> literals) {}
 
-  PostgresConversation(Transcript transcript) {
+  PostgresConversation(Transcript transcript, Map<String, Transaction> prepared) {
     this.transcript = transcript;
-    this.answers = new PostgresAnswers(transcript);
+    this.answers = new PostgresAnswers(transcript, prepared);
     this.server = new PostgresMessageReader(answers);
     client.expectTypes(false);
   }
@@ -94,6 +94,7 @@ final class PostgresConversation implements Conversation {
       case 'E' -> execute(portals.replace(fields.text(), CONTINUED));
       case 'C' -> (fields.code() == 'S' ? statements : portals).remove(fields.text());
       case 'S' -> sync();
+      case 'c', 'f' -> answers.endCopyData();
       case 'X' -> transcript.note("logout", "logout");
       default -> {}
     }

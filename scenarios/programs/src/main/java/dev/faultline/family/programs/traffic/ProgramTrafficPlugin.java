@@ -6,7 +6,9 @@ import dev.faultline.scenario.Scenario;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Shows the SQL statements and HTTP requests of programs in place of their bytes. */
+/**
+ * Shows the SQL statements, Redis commands and HTTP requests of programs in place of their bytes.
+ */
 public final class ProgramTrafficPlugin implements TrafficDecoderPlugin {
 
   @Override

@@ -33,7 +33,12 @@ record SqlStatement(String name, String template, boolean isSecret) {
           Pattern.DOTALL);
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\x00\\$(\\d{1,5})\\x00");
-  private static final Pattern COMMAND = Pattern.compile("[A-Za-z]{1,20}");
+  private static final String TWO_PHASE = "prepare transaction|(?:commit|rollback) prepared";
+  private static final Pattern COMMAND =
+      Pattern.compile("(?i)(?:" + TWO_PHASE + ")\\b|[a-z]{1,20}");
+
+  private static final Pattern TRANSACTION_ID =
+      Pattern.compile("(?i)(?:^|; ?)(" + TWO_PHASE + ") ?e?('(?:[^']++|'')*+')");
 
   private static final Pattern TABLE =
       Pattern.compile(
@@ -95,6 +100,17 @@ record SqlStatement(String name, String template, boolean isSecret) {
   /** Returns whether it only prepares other statements. */
   boolean isRoutine() {
     return template.isEmpty() || List.of("BEGIN", "START", "SET", "SHOW").contains(name);
+  }
+
+  /** Returns the identifier of its PREPARE TRANSACTION, COMMIT PREPARED or ROLLBACK PREPARED. */
+  Optional<String> transactionId(String command) {
+    return TRANSACTION_ID
+        .matcher(template)
+        .results()
+        .filter(found -> found.group(1).equalsIgnoreCase(command))
+        .map(found -> found.group(2))
+        .filter(id -> !id.equals(MASKED))
+        .findFirst();
   }
 
   /** Returns the savepoint of its command SAVEPOINT, RELEASE or ROLLBACK. */

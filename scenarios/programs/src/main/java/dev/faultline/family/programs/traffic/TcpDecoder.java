@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 final class TcpDecoder implements TrafficDecoderPlugin.Decoder {
   private final UnaryOperator<String> redaction;
   private final Map<Key, Connection> connections = new HashMap<>();
+  private final Map<NodeId, Map<String, Transaction>> preparedByServer = new HashMap<>();
   private int opened;
 
   /** The socket is that of the server. */
@@ -31,7 +32,11 @@ final class TcpDecoder implements TrafficDecoderPlugin.Decoder {
     }
     Key key = new Key(from.machine(), to.machine(), segment.socket());
     if (segment instanceof TcpSegment.Syn) {
-      connections.put(key, new Connection(new Transcript(++opened, from, to, redaction)));
+      connections.put(
+          key,
+          new Connection(
+              new Transcript(++opened, from, to, redaction),
+              preparedByServer.computeIfAbsent(key.server(), server -> new HashMap<>())));
       return Optional.empty();
     }
     boolean isFromClient = connections.containsKey(key);
@@ -51,8 +56,13 @@ final class TcpDecoder implements TrafficDecoderPlugin.Decoder {
 
   @Override
   public void arrived(long time, DecodedSegment segment) {
-    if (segment instanceof TrafficSegment traffic && traffic.isFromClient()) {
-      traffic.exchanges().forEach(exchange -> exchange.arrived(time));
+    if (segment instanceof TrafficSegment traffic) {
+      traffic
+          .exchanges()
+          .forEach(
+              traffic.isFromClient()
+                  ? exchange -> exchange.arrived(time)
+                  : Exchange::answerArrived);
     }
   }
 

@@ -1,6 +1,9 @@
 package dev.faultline.family.programs.traffic;
 
 import dev.faultline.values.NumberFormats;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** What the server's answers have said about a transaction so far. */
 final class Transaction {
@@ -8,6 +11,8 @@ final class Transaction {
     /** It has no BEGIN, so its statements commit by themselves. */
     IMPLICIT,
     OPEN,
+    /** It awaits COMMIT PREPARED or ROLLBACK PREPARED, which any connection may send. */
+    PREPARED,
     COMMITTED,
     ROLLED_BACK,
     /** It is the part of a transaction after a savepoint, to which the client has rolled back. */
@@ -17,6 +22,10 @@ final class Transaction {
   private final Transaction whole;
   private State state = State.IMPLICIT;
   private long since;
+  private OptionalLong prepared = OptionalLong.empty();
+
+  /** The request whose answer reports the commit. */
+  private @Nullable Exchange commit;
 
   Transaction() {
     this.whole = this;
@@ -34,6 +43,20 @@ final class Transaction {
   void enter(State next, long time) {
     state = next;
     since = time;
+    if (next == State.PREPARED) {
+      prepared = OptionalLong.of(time);
+    }
+  }
+
+  void commit(@Nullable Exchange request, long time) {
+    enter(State.COMMITTED, time);
+    commit = request;
+  }
+
+  /** Returns the request that committed it, if its client never got the answer. */
+  Optional<Exchange> abandonedCommit() {
+    return Optional.ofNullable(whole.commit)
+        .filter(request -> state() == State.COMMITTED && request.isAbandoned());
   }
 
   State state() {
@@ -46,12 +69,17 @@ final class Transaction {
 
   /** Returns what follows the result of one of its statements. */
   String clause() {
+    String subject =
+        "; its transaction "
+            + (whole.prepared.isPresent()
+                ? "is prepared at " + NumberFormats.moment(whole.prepared.getAsLong()) + ", and "
+                : "");
     return switch (state()) {
       case IMPLICIT -> "";
       case OPEN -> "; no commit of its transaction is confirmed";
-      case COMMITTED -> "; its transaction commits at " + NumberFormats.moment(whole.since);
-      case ROLLED_BACK ->
-          "; its transaction is rolled back at " + NumberFormats.moment(whole.since);
+      case PREPARED -> subject + "no commit or rollback is confirmed";
+      case COMMITTED -> subject + "commits at " + NumberFormats.moment(whole.since);
+      case ROLLED_BACK -> subject + "is rolled back at " + NumberFormats.moment(whole.since);
       case UNDONE -> "; it is rolled back to a savepoint at " + NumberFormats.moment(since);
     };
   }

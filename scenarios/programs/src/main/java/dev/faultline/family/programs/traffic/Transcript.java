@@ -5,7 +5,9 @@ import dev.faultline.recording.OutputSanitizer;
 import dev.faultline.trace.DecodedSegment;
 import dev.faultline.values.NodeId;
 import dev.faultline.values.NumberFormats;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,10 @@ final class Transcript {
   private final UnaryOperator<String> redaction;
   private final SequencedSet<Exchange> unanswered = new LinkedHashSet<>();
   private final SequencedSet<Exchange> inSegment = new LinkedHashSet<>();
+
+  /** The requests from the first one whose answer may not have reached the client. */
+  private final Deque<Exchange> awaited = new ArrayDeque<>();
+
   private final List<String> lines = new ArrayList<>();
   private int omitted;
   private String label = "";
@@ -56,6 +62,10 @@ final class Transcript {
   Exchange request(String name, String text, boolean isRoutine) {
     Exchange exchange = new Exchange(client, server, now, clean(name), clean(text), isRoutine);
     unanswered.add(exchange);
+    while (!awaited.isEmpty() && awaited.element().hasReachedClient()) {
+      awaited.remove();
+    }
+    awaited.add(exchange);
     add(exchange, exchange.name(), exchange.request());
     return exchange;
   }
@@ -125,6 +135,12 @@ final class Transcript {
         exchange.answered(
             "undecoded", "the rest of the connection is not decoded", false, now, now));
     unanswered.clear();
+  }
+
+  /** Notes that the client has closed the connection before the server. */
+  void clientClosed() {
+    awaited.forEach(exchange -> exchange.clientClosed(now));
+    awaited.clear();
   }
 
   boolean isSegmentEmpty() {

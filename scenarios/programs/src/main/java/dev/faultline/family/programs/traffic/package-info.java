@@ -1,5 +1,5 @@
 /**
- * Decodes PostgreSQL and HTTP/1 from the TCP segments of programs, for traces and reports.
+ * Decodes PostgreSQL, Redis and HTTP/1 from the TCP segments of programs, for traces and reports.
  *
  * <p>A {@code Connection} recognizes the protocol by the client's first bytes, on any port. Its
  * {@code Conversation} parses both streams as they are sent, and writes requests and answers to a

@@ -10,6 +10,7 @@ import dev.faultline.values.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Passes the segments of one connection to a decoder, and returns what a trace would show. */
@@ -58,6 +59,20 @@ public final class FakeConnection {
     decoder.terminated(now, SERVER);
   }
 
+  /** Sends bytes of the server that the client never receives. */
+  void loseAnswer(String... bytes) {
+    decoder.sent(now, SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
+  }
+
+  void closeClient() {
+    send(CLIENT, SERVER, new TcpSegment.Fin(SOCKET));
+  }
+
+  /** Replaces the connection by a new one to the same server. */
+  void reconnect() {
+    decoder.sent(now, CLIENT, SERVER, new TcpSegment.Syn(SOCKET, 40_001, 1234, 65_536));
+  }
+
   String reset() {
     return send(SERVER, CLIENT, new TcpSegment.Rst(~SOCKET));
   }
@@ -69,6 +84,19 @@ public final class FakeConnection {
         .filter(exchange -> !exchange.isRoutine())
         .map(Exchange::describe)
         .toList();
+  }
+
+  Exchange firstExchange() {
+    return exchanges.stream().filter(exchange -> !exchange.isRoutine()).findFirst().orElseThrow();
+  }
+
+  /** Replaces up to three bytes. */
+  static String damage(String bytes, SplittableRandom random) {
+    StringBuilder damaged = new StringBuilder(bytes);
+    for (int i = random.nextInt(3); i >= 0; i--) {
+      damaged.setCharAt(random.nextInt(bytes.length()), (char) random.nextInt(256));
+    }
+    return damaged.toString();
   }
 
   private String send(NodeId from, NodeId to, TcpSegment segment) {

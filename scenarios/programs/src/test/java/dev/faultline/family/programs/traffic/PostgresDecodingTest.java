@@ -1,5 +1,6 @@
 package dev.faultline.family.programs.traffic;
 
+import static dev.faultline.family.programs.traffic.FakeConnection.damage;
 import static dev.faultline.family.programs.traffic.PostgresMessages.EXECUTE;
 import static dev.faultline.family.programs.traffic.PostgresMessages.IDLE;
 import static dev.faultline.family.programs.traffic.PostgresMessages.IN_TRANSACTION;
@@ -177,6 +178,98 @@ class PostgresDecodingTest {
         .allMatch(each -> each.contains("rolled back to a savepoint"));
   }
 
+  private void exchange(String sql, String tag, String ready) {
+    connection.client(query(sql));
+    connection.server(complete(tag), ready);
+    connection.passMillis(1000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "COMMIT PREPARED, a, commits at 3.000 s, true",
+    "ROLLBACK PREPARED, a, is rolled back at 3.000 s, false",
+    "COMMIT PREPARED, b, no commit or rollback is confirmed, true"
+  })
+  void anyConnectionMayEndAPreparedTransaction(
+      String command, String id, String ending, boolean hasChangedRows) {
+    exchange("BEGIN", "BEGIN", IN_TRANSACTION);
+    exchange("DELETE FROM t", "DELETE 1", IN_TRANSACTION);
+    exchange("prepare transaction 'a'", "PREPARE TRANSACTION", IDLE);
+    connection.reconnect();
+    connection.client(START_UP);
+    connection.server(IDLE);
+    exchange(command + " '" + id + "'", command, IDLE);
+
+    assertThat(connection.sentences().getFirst())
+        .isEqualTo("DELETE FROM t -> 1 row; its transaction is prepared at 2.000 s, and " + ending);
+    assertThat(connection.firstExchange().hasChangedRows()).isEqualTo(hasChangedRows);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"COMMIT", "ROLLBACK"})
+  void aChainedTransactionIsNoAutocommit(String command) {
+    exchange("BEGIN", "BEGIN", IN_TRANSACTION);
+    exchange(command + " AND CHAIN", command, IN_TRANSACTION);
+    exchange("DELETE FROM t", "DELETE 1", IN_TRANSACTION);
+
+    assertThat(connection.sentences().getLast())
+        .isEqualTo("DELETE FROM t -> 1 row; no commit of its transaction is confirmed");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+  void aSyncDuringCopyInGetsNoAnswer(boolean syncsAfterExecute, boolean isPipelined) {
+    String copy = parse("", "COPY t FROM STDIN") + bind("", 0) + EXECUTE;
+    String data = message("d", "1\n") + message("c") + SYNC;
+    connection.client(copy, syncsAfterExecute ? SYNC : "", isPipelined ? data : "");
+    connection.server(message("1"), message("2"), message("G"));
+    connection.client(isPipelined ? "" : data, query("SELECT 1/0"), query("SELECT 1"));
+    connection.server(complete("COPY 1"), IDLE, error("22012", "division by zero"), IDLE);
+    connection.server(complete("SELECT 1"), IDLE);
+
+    assertThat(connection.sentences())
+        .containsExactly(
+            "COPY t FROM STDIN -> 1 row",
+            "SELECT 1/0 -> ERROR 22012: division by zero",
+            "SELECT 1 -> 1 row");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aClientThatClosesBeforeTheAnswerNeverLearnsOfItsCommit(boolean isAnswerLost) {
+    exchange("BEGIN", "BEGIN", IN_TRANSACTION);
+    exchange("DELETE FROM t", "DELETE 1", IN_TRANSACTION);
+    connection.client(query("COMMIT"));
+    if (isAnswerLost) {
+      connection.loseAnswer(complete("COMMIT"), IDLE);
+    }
+    connection.passMillis(1000);
+    connection.closeClient();
+    if (!isAnswerLost) {
+      assertThat(connection.sentences())
+          .endsWith("COMMIT -> no answer; n1 closed the connection at 3.000 s");
+      connection.server(complete("COMMIT"), IDLE);
+    }
+
+    assertThat(connection.sentences())
+        .hasSize(2)
+        .allSatisfy(each ->
+            assertThat(each)
+                .contains("commit")
+                .endsWith(", but n1 closed the connection at 3.000 s and never learned of that"));
+  }
+
+  @Test
+  void aClientMayCloseAfterItsAnswerOrWithItsRequest() {
+    exchange("DELETE FROM t", "DELETE 1", IDLE);
+    connection.client(query("DELETE FROM u"));
+    connection.closeClient();
+    connection.server(complete("DELETE 1"), IDLE);
+
+    assertThat(connection.sentences())
+        .containsExactly("DELETE FROM t -> 1 row", "DELETE FROM u -> 1 row");
+  }
+
   @Test
   void theCommitOfAFailedTransactionIsARollback() {
     connection.client(query("COMMIT"));
@@ -338,13 +431,5 @@ class PostgresDecodingTest {
       assertThat(damaged.client(damage(requests, random)) + damaged.server(damage(answers, random)))
           .doesNotContainPattern("[\\p{Cc}&&[^\t]]");
     }
-  }
-
-  private static String damage(String bytes, SplittableRandom random) {
-    StringBuilder damaged = new StringBuilder(bytes);
-    for (int i = random.nextInt(3); i >= 0; i--) {
-      damaged.setCharAt(random.nextInt(bytes.length()), (char) random.nextInt(256));
-    }
-    return damaged.toString();
   }
 }

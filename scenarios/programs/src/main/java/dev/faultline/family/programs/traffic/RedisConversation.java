@@ -1,0 +1,162 @@
+package dev.faultline.family.programs.traffic;
+
+import dev.faultline.family.programs.traffic.RedisMessageReader.Message;
+import dev.faultline.family.programs.traffic.RedisMessageReader.Scalar;
+import dev.faultline.family.programs.traffic.Transaction.State;
+import dev.faultline.program.wire.TrafficSecrets;
+import dev.faultline.values.NumberFormats;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Pairs the commands of Redis with their replies, which come in order. The documentation of Redis
+ * has the formats, in "Redis serialization protocol specification".
+ */
+final class RedisConversation implements Conversation {
+  private static final Pattern OPENING = Pattern.compile("\\*\\d{1,9}\r\n\\$\\d{1,2}\r\n[A-Za-z]");
+
+  /** After these, a command no longer has exactly one reply. */
+  private static final Pattern ENDS_PAIRING =
+      Pattern.compile("(?is)(?:[PS]?(?:UN)?SUBSCRIBE|MONITOR|P?SYNC|CLIENT REPLY)(?: .*)?");
+
+  private static final Set<String> WITH_PASSWORDS =
+      Set.of("AUTH", "HELLO", "ACL", "CONFIG", "MIGRATE", "SENTINEL");
+
+  private static final Set<String> ROUTINE =
+      Set.of("AUTH", "HELLO", "SELECT", "CLIENT", "COMMAND", "PING", "QUIT", "MULTI");
+
+  private static final Pattern BINARY = Pattern.compile("[\\p{Cc}\\x{FFFD}&&[^\\s]]");
+  private static final Pattern WORD = Pattern.compile("[^\\s\"]+");
+
+  private final Transcript transcript;
+  private final RedisMessageReader commands = new RedisMessageReader(this::command);
+  private final RedisMessageReader replies = new RedisMessageReader(this::reply);
+  private final Deque<Command> open = new ArrayDeque<>();
+
+  /** The transaction from MULTI to EXEC or DISCARD. */
+  private @Nullable Transaction transaction;
+
+  private record Command(Exchange exchange, boolean isSecret) {}
+
+  RedisConversation(Transcript transcript) {
+    this.transcript = transcript;
+  }
+
+  static boolean opens(String bytes) {
+    return OPENING.matcher(bytes).lookingAt();
+  }
+
+  @Override
+  public boolean fromClient(String bytes) {
+    return commands.read(bytes);
+  }
+
+  @Override
+  public boolean fromServer(String bytes) {
+    return replies.read(bytes);
+  }
+
+  private boolean command(Message message) {
+    if (message.type() != '*' || message.scalars().isEmpty()) {
+      return false;
+    }
+    String name = shown(message.scalars().getFirst()).toUpperCase(Locale.ROOT);
+    boolean isSecret = WITH_PASSWORDS.contains(name) || namesSecret(message);
+    String text = joined(message, " ");
+    String shown = isSecret ? name + " " + TrafficSecrets.MASK : text;
+    open.add(new Command(transcript.request(name, shown, ROUTINE.contains(name)), isSecret));
+    return !ENDS_PAIRING.matcher(text).matches();
+  }
+
+  private boolean reply(Message message) {
+    Command command = message.type() == '>' ? null : open.poll();
+    boolean isSecret = (command != null && command.isSecret()) || namesSecret(message);
+    boolean isError = message.type() == '-' || message.type() == '!';
+    String name = shortForm(message, isError);
+    String text = isSecret ? masked(message, name, isError) : text(message);
+    if (command == null) {
+      transcript.note(name, text);
+    } else {
+      follow(command.exchange(), message, isError);
+      // Drivers try subcommands of CLIENT that older servers lack.
+      boolean hasFailed = isError && !command.exchange().name().equals("CLIENT");
+      transcript.answer(command.exchange(), name, text, hasFailed);
+    }
+    return true;
+  }
+
+  /** EXEC replies with null if a watched key has changed. */
+  private void follow(Exchange exchange, Message reply, boolean isError) {
+    if (exchange.name().equals("MULTI") && !isError) {
+      transaction = new Transaction();
+      transaction.enter(State.OPEN, transcript.now());
+    } else if (transaction != null && exchange.name().matches("EXEC|DISCARD|RESET")) {
+      if (reply.type() == '*') {
+        transaction.commit(exchange, transcript.now());
+      } else {
+        transaction.enter(State.ROLLED_BACK, transcript.now());
+      }
+      transaction = null;
+    } else if (transaction != null) {
+      exchange.joins(transaction);
+    }
+  }
+
+  /** Returns what repetitions must have in common: an error's code, null, or any other reply. */
+  private static String shortForm(Message reply, boolean isError) {
+    if (isError) {
+      return reply.scalars().getFirst().start().replaceFirst("(?s)[^A-Z].*", "");
+    }
+    return reply.type() == '_' ? "nil" : "reply";
+  }
+
+  /** An error may quote the arguments. */
+  private static String masked(Message reply, String shortForm, boolean isError) {
+    if (isError) {
+      return shortForm + " " + TrafficSecrets.MASK;
+    }
+    String text = text(reply);
+    return text.matches("OK|QUEUED|nil") || reply.type() == ':' ? text : TrafficSecrets.MASK;
+  }
+
+  private static String text(Message reply) {
+    return "*~>%".indexOf(reply.type()) >= 0 ? "[" + joined(reply, ", ") + "]" : joined(reply, "");
+  }
+
+  private static boolean namesSecret(Message message) {
+    return message.scalars().stream().map(Scalar::start).anyMatch(TrafficSecrets::areNamedIn);
+  }
+
+  private static String joined(Message message, String separator) {
+    return message.scalars().stream()
+            .map(RedisConversation::shown)
+            .collect(Collectors.joining(separator))
+        + (message.hasMore() ? separator + "…" : "");
+  }
+
+  private static String shown(Scalar scalar) {
+    String text = ShownText.utf8(scalar.start());
+    return switch (scalar.type()) {
+      case '_' -> "nil";
+      case '$', '=' -> string(text, scalar.length());
+      default -> text;
+    };
+  }
+
+  private static String string(String text, long bytes) {
+    boolean isCut = text.codePointCount(0, text.length()) > ShownText.MAX_PARAMETER;
+    String start =
+        isCut ? text.substring(0, text.offsetByCodePoints(0, ShownText.MAX_PARAMETER)) + "…" : text;
+    if (BINARY.matcher(start).find()) {
+      return "<" + NumberFormats.count(bytes, "byte") + ">";
+    }
+    return WORD.matcher(start).matches()
+        ? start
+        : '"' + start.replaceAll("\\s++", " ").replace("\"", "\\\"") + '"';
+  }
+}
