@@ -33,6 +33,7 @@ final class ExchangeDescriber {
   private static final int MAX_PROBLEMS = 3;
   private static final int MAX_FREQUENT = 2;
   private static final int MAX_WRITES = 5;
+  private static final int MAX_NAMED_CLIENTS = 3;
   private static final long LONG_WAIT = TimeUnit.SECONDS.toNanos(1);
 
   private final ExplanationSentenceSelector builder;
@@ -84,32 +85,40 @@ final class ExchangeDescriber {
     }
   }
 
-  /**
-   * Describes the exchanges since a time that mention a value, and returns their segments. A
-   * duplicate may be the violation, so statements that changed rows never share a sentence.
-   */
+  /** Describes the exchanges since a time that mention a value, and returns their segments. */
   Set<Step> describeMentions(String value, Pattern pattern, long from, int most) {
-    return describeGroups(
-        groups(
-            each -> each.exchange().sent() >= from && mentions(each, pattern),
-            each -> each.exchange().hasChangedRows() ? each.exchange() : each.exchange().client()),
-        value,
-        pattern,
-        most);
+    List<List<Occurrence>> groups =
+        groups(each -> each.exchange().sent() >= from && mentions(each, pattern));
+    return describeGroups(withSeparateWrites(groups, most), value, pattern, most);
   }
 
   /**
-   * Describes the exchanges of all clients that mention a key, and returns whether there are any. A
-   * server may lose the key in a restart, so no sentence spans one.
+   * Describes the exchanges of all clients that mention a key, and returns whether any is more than
+   * a read. A server may lose the key in a restart, so no sentence spans one.
    */
   boolean describeKey(String key, int most) {
     Pattern word = Pattern.compile("(?<![A-Za-z0-9])" + Pattern.quote(key) + "(?![A-Za-z0-9])");
-    List<List<Occurrence>> groups =
-        groups(
-            each -> mentions(each, word),
-            each -> each.exchange().hasChangedRows() ? each.exchange() : earlierStops(each));
-    describeGroups(groups, key, word, most);
-    return !groups.isEmpty();
+    List<List<Occurrence>> groups = groups(each -> mentions(each, word), this::earlierStops);
+    describeGroups(withSeparateWrites(groups, most), key, word, most);
+    return groups.stream().anyMatch(group -> !isRead(group));
+  }
+
+  /** A duplicate may be the violation, so each change of rows gets a sentence if there is room. */
+  private static List<List<Occurrence>> withSeparateWrites(
+      List<List<Occurrence>> groups, int most) {
+    List<List<Occurrence>> separate =
+        groups.stream()
+            .flatMap(group ->
+                group.getFirst().exchange().hasChangedRows()
+                    ? group.stream().map(List::of)
+                    : Stream.of(group))
+            .sorted(Comparator.comparingLong(group -> group.getFirst().event()))
+            .toList();
+    return separate.stream().filter(group -> !isRead(group)).count() <= most ? separate : groups;
+  }
+
+  private static boolean isRead(List<Occurrence> group) {
+    return group.getFirst().exchange().isRead();
   }
 
   private static boolean mentions(Occurrence each, Pattern pattern) {
@@ -120,8 +129,7 @@ final class ExchangeDescriber {
   private Set<Step> describeGroups(
       List<List<Occurrence>> groups, String value, Pattern pattern, int most) {
     Map<Boolean, List<List<Occurrence>>> byIsRead =
-        groups.stream()
-            .collect(Collectors.partitioningBy(group -> group.getFirst().exchange().isRead()));
+        groups.stream().collect(Collectors.partitioningBy(ExchangeDescriber::isRead));
     List<List<Occurrence>> kept = ends(byIsRead.getOrDefault(false, List.of()), most);
     kept.addAll(ends(byIsRead.getOrDefault(true, List.of()), most - kept.size()));
     for (List<Occurrence> group : kept) {
@@ -224,6 +232,18 @@ final class ExchangeDescriber {
     return List.copyOf(groups.values());
   }
 
+  private static String otherClients(List<Occurrence> group) {
+    List<String> others =
+        group.stream().map(each -> each.exchange().client().name()).distinct().skip(1).toList();
+    if (others.isEmpty()) {
+      return "";
+    }
+    return ", also from "
+        + (others.size() <= MAX_NAMED_CLIENTS
+            ? String.join(", ", others)
+            : others.size() + " other nodes");
+  }
+
   private void describe(List<Occurrence> group, String topic) {
     group.forEach(each -> described.add(each.exchange()));
     Occurrence first = group.getFirst();
@@ -238,6 +258,7 @@ final class ExchangeDescriber {
                     ? " like it since "
                     : " more like it until ")
                 + NumberFormats.moment(group.getLast().exchange().sent())
+                + otherClients(group)
                 + ")";
     builder.add(
         exchange.sent(),

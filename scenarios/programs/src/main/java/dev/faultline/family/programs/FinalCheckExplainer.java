@@ -27,8 +27,8 @@ record FinalCheckExplainer(ExplanationInput account, Violation violation) {
   private static final int MAX_KEYS = 2;
   private static final int MAX_EXCHANGES = 10;
 
-  /** Matches a word such as {@code k1} or {@code order-17}. */
-  private static final Pattern IDENTIFIER = Pattern.compile("\\b[A-Za-z]++[-_:]?\\d[\\w-]*+");
+  /** Matches a key of the workload, such as {@code k1}. */
+  private static final Pattern KEY = Pattern.compile("(?<![A-Za-z0-9])k\\d++(?![A-Za-z])");
 
   Story story() {
     ExplanationSentenceSelector builder = new ExplanationSentenceSelector();
@@ -70,23 +70,22 @@ record FinalCheckExplainer(ExplanationInput account, Violation violation) {
         Picture.of(account, events, relevant.faults()));
   }
 
-  /**
-   * Describes the traffic that mentions the message's identifiers, and returns whether any does.
-   */
+  /** Describes the traffic for the message's keys, and returns whether it has more than reads. */
   private boolean describeKeys(ExchangeDescriber exchanges) {
-    List<String> keys =
-        IDENTIFIER
-            .matcher(violation.message())
-            .results()
-            .map(MatchResult::group)
-            .filter(word -> account.system().stream().noneMatch(node -> node.name().equals(word)))
-            .distinct()
-            .limit(MAX_KEYS)
-            .toList();
-    boolean isMentioned = false;
+    List<String> keys = keysIn(violation.message());
+    boolean hasWrites = false;
     for (String key : keys) {
-      isMentioned |= exchanges.describeKey(key, MAX_EXCHANGES / keys.size());
+      hasWrites |= exchanges.describeKey(key, MAX_EXCHANGES / keys.size());
     }
-    return isMentioned;
+    return hasWrites;
+  }
+
+  static List<String> keysIn(String message) {
+    return KEY.matcher(message)
+        .results()
+        .map(MatchResult::group)
+        .distinct()
+        .limit(MAX_KEYS)
+        .toList();
   }
 }

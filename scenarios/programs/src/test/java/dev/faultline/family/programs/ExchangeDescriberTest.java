@@ -27,7 +27,7 @@ class ExchangeDescriberTest {
   }
 
   @Test
-  void twoWritesOfAValueNeverShareASentence() {
+  void twoWritesOfAValueShareASentenceOnlyForLackOfRoom() {
     connection.client(PostgresMessages.START_UP);
     connection.server(PostgresMessages.IDLE);
     for (int i = 0; i < 2; i++) {
@@ -40,6 +40,10 @@ class ExchangeDescriberTest {
             "n1 to n2: SELECT 'c1-1' -> 1 row (and 1 more like it until 0.000 s)",
             "n1 to n2: INSERT INTO t VALUES ('c1-1') -> 1 row",
             "n1 to n2: INSERT INTO t VALUES ('c1-1') -> 1 row");
+    assertThat(sentences(all -> all.describeMentions("c1-1", Pattern.compile("c1-1"), 0, 1)))
+        .singleElement()
+        .asString()
+        .contains("INSERT", "and 1 more like it");
   }
 
   @Test
@@ -50,6 +54,13 @@ class ExchangeDescriberTest {
     assertThat(sentences(all -> assertThat(all.describeKey("k1", 9)).isTrue()))
         .containsExactly("n1 to n2: GET /quota:k1 -> 200");
     assertThat(sentences(all -> assertThat(all.describeKey("k2", 9)).isFalse())).isEmpty();
+  }
+
+  @Test
+  void aFinalCheckNamesOnlyKeysOfTheWorkload() {
+    assertThat(
+            FinalCheckExplainer.keysIn("GET /v1/disk2 on n1: k7 and quota:k12 exceed k7's limit"))
+        .containsExactly("k7", "k12");
   }
 
   @Test

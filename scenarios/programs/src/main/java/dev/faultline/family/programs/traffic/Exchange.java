@@ -94,7 +94,7 @@ public final class Exchange {
   private String abandonment() {
     String closed =
         client + " closed the connection at " + NumberFormats.moment(abandoned.orElseThrow());
-    return isAnswered() ? ", but " + closed + " and never learned of that" : "; " + closed;
+    return isAnswered() ? ", but " + closed + ", before it learned of that" : "; " + closed;
   }
 
   LockWaitTime lockWait() {

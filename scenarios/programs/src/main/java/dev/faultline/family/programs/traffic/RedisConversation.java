@@ -30,6 +30,10 @@ final class RedisConversation implements Conversation {
   private static final Set<String> ROUTINE =
       Set.of("AUTH", "HELLO", "SELECT", "CLIENT", "COMMAND", "PING", "QUIT", "MULTI");
 
+  /** Drivers try commands that older servers lack, and a script's hash before the script. */
+  private static final Pattern EXPECTED_ERROR =
+      Pattern.compile("CLIENT |HELLO (?:ERR|NOPROTO)|\\S+ NOSCRIPT");
+
   private static final Pattern BINARY = Pattern.compile("[\\p{Cc}\\x{FFFD}&&[^\\s]]");
   private static final Pattern WORD = Pattern.compile("[^\\s\"]+");
 
@@ -40,6 +44,8 @@ final class RedisConversation implements Conversation {
 
   /** The transaction from MULTI to EXEC or DISCARD. */
   private @Nullable Transaction transaction;
+
+  private boolean hasQueuedSecret;
 
   private record Command(Exchange exchange, boolean isSecret) {}
 
@@ -75,44 +81,65 @@ final class RedisConversation implements Conversation {
 
   private boolean reply(Message message) {
     Command command = message.type() == '>' ? null : open.poll();
-    boolean isSecret = (command != null && command.isSecret()) || namesSecret(message);
-    boolean isError = message.type() == '-' || message.type() == '!';
-    String name = shortForm(message, isError);
+    boolean isSecret = (command != null && hasSecretReply(command)) || namesSecret(message);
+    boolean isError = isError(message.type());
+    String name = shortForm(message);
     String text = isSecret ? masked(message, name, isError) : text(message);
     if (command == null) {
       transcript.note(name, text);
     } else {
-      follow(command.exchange(), message, isError);
-      // Drivers try subcommands of CLIENT that older servers lack.
-      boolean hasFailed = isError && !command.exchange().name().equals("CLIENT");
-      transcript.answer(command.exchange(), name, text, hasFailed);
+      follow(command, message);
+      transcript.answer(command.exchange(), name, text, hasFailed(command.exchange(), message));
     }
     return true;
   }
 
+  private boolean hasSecretReply(Command command) {
+    return command.isSecret() || (hasQueuedSecret && command.exchange().name().equals("EXEC"));
+  }
+
+  private static boolean isError(char type) {
+    return type == '-' || type == '!';
+  }
+
+  /** The reply to EXEC has the errors of its commands. */
+  private static boolean hasFailed(Exchange exchange, Message reply) {
+    return reply.scalars().stream()
+        .filter(scalar -> isError(scalar.type()))
+        .anyMatch(
+            error -> !EXPECTED_ERROR.matcher(exchange.name() + " " + error.start()).lookingAt());
+  }
+
   /** EXEC replies with null if a watched key has changed. */
-  private void follow(Exchange exchange, Message reply, boolean isError) {
-    if (exchange.name().equals("MULTI") && !isError) {
+  private void follow(Command command, Message reply) {
+    Exchange exchange = command.exchange();
+    if (exchange.name().equals("MULTI") && !isError(reply.type())) {
       transaction = new Transaction();
       transaction.enter(State.OPEN, transcript.now());
     } else if (transaction != null && exchange.name().matches("EXEC|DISCARD|RESET")) {
       if (reply.type() == '*') {
         transaction.commit(exchange, transcript.now());
       } else {
-        transaction.enter(State.ROLLED_BACK, transcript.now());
+        transaction.enter(State.DISCARDED, transcript.now());
       }
       transaction = null;
+      hasQueuedSecret = false;
     } else if (transaction != null) {
       exchange.joins(transaction);
+      hasQueuedSecret |= command.isSecret();
     }
   }
 
-  /** Returns what repetitions must have in common: an error's code, null, or any other reply. */
-  private static String shortForm(Message reply, boolean isError) {
-    if (isError) {
-      return reply.scalars().getFirst().start().replaceFirst("(?s)[^A-Z].*", "");
+  /** Returns what repetitions must have in common. Zero and null often mean a refusal. */
+  private static String shortForm(Message reply) {
+    String text = text(reply);
+    if (isError(reply.type())) {
+      return text.replaceFirst("(?s)[^A-Z].*", "");
     }
-    return reply.type() == '_' ? "nil" : "reply";
+    if (text.matches("OK|QUEUED|nil|0|\\[]") || reply.type() == '#') {
+      return text;
+    }
+    return reply.type() == ':' && text.startsWith("-") ? "a negative number" : "reply";
   }
 
   /** An error may quote the arguments. */
@@ -140,10 +167,12 @@ final class RedisConversation implements Conversation {
   }
 
   private static String shown(Scalar scalar) {
-    String text = ShownText.utf8(scalar.start());
+    String text = TrafficSecrets.maskBytes(ShownText.utf8(scalar.start()));
     return switch (scalar.type()) {
       case '_' -> "nil";
-      case '$', '=' -> string(text, scalar.length());
+      case '$' -> string(text, scalar.length());
+      // A verbatim string begins with its format.
+      case '=' -> string(text.replaceFirst("^...:", ""), scalar.length());
       default -> text;
     };
   }

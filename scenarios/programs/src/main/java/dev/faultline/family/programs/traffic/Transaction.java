@@ -15,6 +15,8 @@ final class Transaction {
     PREPARED,
     COMMITTED,
     ROLLED_BACK,
+    /** Redis has executed none of its queued commands. */
+    DISCARDED,
     /** It is the part of a transaction after a savepoint, to which the client has rolled back. */
     UNDONE
   }
@@ -80,6 +82,7 @@ final class Transaction {
       case PREPARED -> subject + "no commit or rollback is confirmed";
       case COMMITTED -> subject + "commits at " + NumberFormats.moment(whole.since);
       case ROLLED_BACK -> subject + "is rolled back at " + NumberFormats.moment(whole.since);
+      case DISCARDED -> subject + "is discarded at " + NumberFormats.moment(whole.since);
       case UNDONE -> "; it is rolled back to a savepoint at " + NumberFormats.moment(since);
     };
   }

@@ -64,6 +64,10 @@ public final class FakeConnection {
     decoder.sent(now, SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
   }
 
+  void closeServer() {
+    send(SERVER, CLIENT, new TcpSegment.Fin(~SOCKET));
+  }
+
   void closeClient() {
     send(CLIENT, SERVER, new TcpSegment.Fin(SOCKET));
   }
@@ -79,15 +83,11 @@ public final class FakeConnection {
 
   /** Returns the exchanges that are not routine, as an explanation words them. */
   List<String> sentences() {
-    return exchanges.stream()
-        .distinct()
-        .filter(exchange -> !exchange.isRoutine())
-        .map(Exchange::describe)
-        .toList();
+    return exchanges().stream().map(Exchange::describe).toList();
   }
 
-  Exchange firstExchange() {
-    return exchanges.stream().filter(exchange -> !exchange.isRoutine()).findFirst().orElseThrow();
+  List<Exchange> exchanges() {
+    return exchanges.stream().distinct().filter(exchange -> !exchange.isRoutine()).toList();
   }
 
   /** Replaces up to three bytes. */

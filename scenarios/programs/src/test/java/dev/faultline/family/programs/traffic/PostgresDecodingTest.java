@@ -202,7 +202,7 @@ class PostgresDecodingTest {
 
     assertThat(connection.sentences().getFirst())
         .isEqualTo("DELETE FROM t -> 1 row; its transaction is prepared at 2.000 s, and " + ending);
-    assertThat(connection.firstExchange().hasChangedRows()).isEqualTo(hasChangedRows);
+    assertThat(connection.exchanges().getFirst().hasChangedRows()).isEqualTo(hasChangedRows);
   }
 
   @ParameterizedTest
@@ -256,7 +256,17 @@ class PostgresDecodingTest {
         .allSatisfy(each ->
             assertThat(each)
                 .contains("commit")
-                .endsWith(", but n1 closed the connection at 3.000 s and never learned of that"));
+                .endsWith(", but n1 closed the connection at 3.000 s, before it learned of that"));
+  }
+
+  @Test
+  void aClientThatClosesAfterItsServerHasNotGivenUp() {
+    connection.client(query("DELETE FROM t"));
+    connection.passMillis(1000);
+    connection.closeServer();
+    connection.closeClient();
+
+    assertThat(connection.sentences()).containsExactly("DELETE FROM t -> no answer");
   }
 
   @Test

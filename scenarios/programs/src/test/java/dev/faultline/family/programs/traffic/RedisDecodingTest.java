@@ -42,6 +42,7 @@ class RedisDecodingTest {
           _/                        | nil
           $0//                      | ""
           $4/a/b/                   | "a b"
+          =6/txt:ab/                | ab
           *0/                       | []
           *3/:1/*2/$1/a/$-1/*0/     | [1, a, nil]
           %1/+a/~1/,1.5/            | [a, 1.5]
@@ -73,11 +74,7 @@ class RedisDecodingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "EXEC, *1/:1/, commits",
-    "EXEC, *-1/, is rolled back",
-    "DISCARD, +OK/, is rolled back"
-  })
+  @CsvSource({"EXEC, *1/:1/, commits", "EXEC, *-1/, is discarded", "DISCARD, +OK/, is discarded"})
   void aQueuedCommandLearnsHowItsTransactionEnds(String end, String reply, String outcome) {
     connection.client(command("MULTI"), command("INCR", "k1"), command(end), command("GET", "k1"));
     connection.server(lines("+OK/+QUEUED/" + reply + "_/"));
@@ -104,6 +101,43 @@ class RedisDecodingTest {
             connection.server(lines("-ERR unknown command, with args hunter2/"), bulk("hunter2")))
         .contains("ERR ***")
         .doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"session:hunter2", "Bearer hunter2", "{\"token\":\"hunter2\"}"})
+  void aTokenIsMaskedInCommandsAndReplies(String value) {
+    assertThat(connection.client(command("GETSET", "k1", value)) + connection.server(bulk(value)))
+        .contains("k1", "***")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
+  void execDoesNotShowTheReplyOfAMaskedCommand() {
+    connection.client(command("MULTI"), command("HGET", "u1", "password"), command("EXEC"));
+
+    assertThat(connection.server(lines("+OK/+QUEUED/"), command("hunter2")))
+        .endsWith("EXEC -> ***");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EXEC, *2/:1/-WRONGTYPE x/, true",
+    "EVALSHA, -BUSY x/, true",
+    "EVALSHA, -NOSCRIPT x/, false"
+  })
+  void anErrorIsAFailureUnlessDriversExpectIt(String name, String reply, boolean hasFailed) {
+    connection.client(command(name));
+    connection.server(lines(reply));
+
+    assertThat(connection.exchanges().getFirst().hasFailed()).isEqualTo(hasFailed);
+  }
+
+  @Test
+  void aRefusalIsNoRepetitionOfASuccess() {
+    connection.client(command("SETNX", "k1", "a").repeat(3));
+    connection.server(lines(":1/:0/:0/"));
+
+    assertThat(connection.exchanges().stream().map(Exchange::kind).distinct()).hasSize(2);
   }
 
   @Test
