@@ -181,7 +181,7 @@ final class RegressionCorpusRunner {
     }
   }
 
-  /** Outside the corpus, a recording is not known to be a failure, and runs only its own seed. */
+  /** Outside the corpus, a recording runs only its own seed, unless its name marks a failure. */
   private static OptionalLong seedToState(Scenario failed) {
     return OlderFailures.hasOtherTiming(failed) && failed.found().isEmpty()
         ? OptionalLong.of(failed.seed())

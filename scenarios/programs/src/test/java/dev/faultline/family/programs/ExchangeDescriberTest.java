@@ -20,10 +20,10 @@ class ExchangeDescriberTest {
     exchange("PUT /c1-1", 0, "200", "");
     exchange("PUT /other", 0, "200", "");
     exchange("POST /c1-1", 0, "200", "");
-    exchange("GET /all", 0, "200", "c1-1");
+    exchange("POST /all", 0, "200", "c1-1");
 
     assertThat(sentences(all -> all.describeMentions("c1-1", Pattern.compile("c1-1"), 0, 2)))
-        .containsExactly("n1 to n2: PUT /c1-1 -> 200", "n1 to n2, about c1-1: GET /all -> 200");
+        .containsExactly("n1 to n2: PUT /c1-1 -> 200", "n1 to n2, about c1-1: POST /all -> 200");
   }
 
   @Test
@@ -49,11 +49,24 @@ class ExchangeDescriberTest {
   @Test
   void aKeyIsFoundAsAWholeWord() {
     exchange("GET /k10", 0, "200", "");
-    exchange("GET /quota:k1", 0, "200", "");
+    exchange("PUT /quota:k1", 0, "200", "");
 
     assertThat(sentences(all -> assertThat(all.describeKey("k1", 9)).isTrue()))
-        .containsExactly("n1 to n2: GET /quota:k1 -> 200");
+        .containsExactly("n1 to n2: PUT /quota:k1 -> 200");
+    assertThat(sentences(all -> assertThat(all.describeKey("k10", 9)).as("a write").isFalse()))
+        .hasSize(1);
     assertThat(sentences(all -> assertThat(all.describeKey("k2", 9)).isFalse())).isEmpty();
+  }
+
+  @Test
+  void aSharedSentenceNamesTheOtherClientsOfAKey() {
+    exchange("PUT /lock/k1", 0, "200", "");
+    connection.reconnectFrom("n3");
+    exchange("PUT /lock/k1", 0, "200", "");
+
+    assertThat(sentences(all -> all.describeKey("k1", 9)))
+        .containsExactly(
+            "n1 to n2: PUT /lock/k1 -> 200 (and 1 more like it until 0.000 s, also from n3)");
   }
 
   @Test

@@ -131,9 +131,10 @@ public final class Exchange {
     return isRoutine;
   }
 
-  /** Returns whether it is a SELECT of SQL, or a common read of Redis. */
+  /** Returns whether it is a SELECT, an HTTP GET, or a common read of Redis. */
   public boolean isRead() {
-    return name.matches("SELECT.*|[HM]?GET|HGETALL|EXISTS|P?TTL");
+    return name.matches(
+        "SELECT.*|HTTP (?:GET|HEAD)|H?M?GET|HGETALL|EXISTS|P?TTL|SMEMBERS|[LZ]RANGE|ZSCORE|WATCH");
   }
 
   /** Returns false if the change is known to be rolled back. */

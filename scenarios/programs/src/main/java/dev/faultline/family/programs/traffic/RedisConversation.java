@@ -7,10 +7,11 @@ import dev.faultline.program.wire.TrafficSecrets;
 import dev.faultline.values.NumberFormats;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ final class RedisConversation implements Conversation {
 
   /** Drivers try commands that older servers lack, and a script's hash before the script. */
   private static final Pattern EXPECTED_ERROR =
-      Pattern.compile("CLIENT |HELLO (?:ERR|NOPROTO)|\\S+ NOSCRIPT");
+      Pattern.compile("CLIENT |HELLO (?:ERR|NOPROTO)|EVALSHA(?:_RO)? NOSCRIPT");
 
   private static final Pattern BINARY = Pattern.compile("[\\p{Cc}\\x{FFFD}&&[^\\s]]");
   private static final Pattern WORD = Pattern.compile("[^\\s\"]+");
@@ -75,7 +76,11 @@ final class RedisConversation implements Conversation {
     boolean isSecret = WITH_PASSWORDS.contains(name) || namesSecret(message);
     String text = joined(message, " ");
     String shown = isSecret ? name + " " + TrafficSecrets.MASK : text;
-    open.add(new Command(transcript.request(name, shown, ROUTINE.contains(name)), isSecret));
+    Exchange exchange = transcript.request(name, shown, ROUTINE.contains(name));
+    open.add(
+        new Command(
+            exchange,
+            isSecret || message.scalars().stream().anyMatch(RedisConversation::namesToken)));
     return !ENDS_PAIRING.matcher(text).matches();
   }
 
@@ -132,14 +137,24 @@ final class RedisConversation implements Conversation {
 
   /** Returns what repetitions must have in common. Zero and null often mean a refusal. */
   private static String shortForm(Message reply) {
-    String text = text(reply);
-    if (isError(reply.type())) {
-      return text.replaceFirst("(?s)[^A-Z].*", "");
+    List<String> forms =
+        reply.scalars().stream().map(RedisConversation::shortForm).distinct().toList();
+    return isAggregate(reply) ? forms.toString() : forms.getFirst();
+  }
+
+  private static String shortForm(Scalar value) {
+    if (isError(value.type())) {
+      return value.start().replaceFirst("(?s)[^A-Z].*", "");
     }
-    if (text.matches("OK|QUEUED|nil|0|\\[]") || reply.type() == '#') {
-      return text;
-    }
-    return reply.type() == ':' && text.startsWith("-") ? "a negative number" : "reply";
+    return switch (value.type()) {
+      case '_' -> "nil";
+      case ':' ->
+          value.start().equals("0")
+              ? "0"
+              : value.start().startsWith("-") ? "a negative number" : "a number";
+      case '#' -> value.start().equals("t") ? "true" : "false";
+      default -> value.start().matches("OK|QUEUED") ? value.start() : "a value";
+    };
   }
 
   /** An error may quote the arguments. */
@@ -152,18 +167,35 @@ final class RedisConversation implements Conversation {
   }
 
   private static String text(Message reply) {
-    return "*~>%".indexOf(reply.type()) >= 0 ? "[" + joined(reply, ", ") + "]" : joined(reply, "");
+    return isAggregate(reply) ? "[" + joined(reply, ", ") + "]" : joined(reply, "");
+  }
+
+  private static boolean isAggregate(Message reply) {
+    return "*~>%".indexOf(reply.type()) >= 0;
+  }
+
+  /** A key or field such as {@code token} or {@code session:7} may hold a credential. */
+  private static boolean namesToken(Scalar scalar) {
+    String name = scalar.start() + ":";
+    return !TrafficSecrets.maskBytes(name).equals(name);
   }
 
   private static boolean namesSecret(Message message) {
     return message.scalars().stream().map(Scalar::start).anyMatch(TrafficSecrets::areNamedIn);
   }
 
+  /** Masks all values after one that names a token. */
   private static String joined(Message message, String separator) {
-    return message.scalars().stream()
-            .map(RedisConversation::shown)
-            .collect(Collectors.joining(separator))
-        + (message.hasMore() ? separator + "…" : "");
+    StringJoiner text = new StringJoiner(separator);
+    boolean followsToken = false;
+    for (Scalar scalar : message.scalars()) {
+      if (followsToken) {
+        return text.add(TrafficSecrets.MASK).toString();
+      }
+      text.add(shown(scalar));
+      followsToken = namesToken(scalar);
+    }
+    return (message.hasMore() ? text.add("…") : text).toString();
   }
 
   private static String shown(Scalar scalar) {

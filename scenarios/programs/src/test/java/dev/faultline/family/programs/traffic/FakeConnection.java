@@ -15,19 +15,19 @@ import java.util.concurrent.TimeUnit;
 
 /** Passes the segments of one connection to a decoder, and returns what a trace would show. */
 public final class FakeConnection {
-  private static final NodeId CLIENT = NodeId.of("n1");
   private static final NodeId SERVER = NodeId.of("n2");
   private static final int SOCKET = 7;
 
   private final TcpDecoder decoder = new TcpDecoder(text -> text.replace("stated", "hidden"));
   private final List<Exchange> exchanges = new ArrayList<>();
   private final Recording recording = new Recording();
+  private NodeId client = NodeId.of("n1");
   private long now;
   private long latency;
 
   public FakeConnection() {
-    decoder.sent(0, CLIENT, SERVER, new TcpSegment.Syn(SOCKET, 40_000, 1234, 65_536));
-    recording.handled(1, 0, EventKind.START, CLIENT, null, TypeName.of("start"), null, 0, 0);
+    decoder.sent(0, client, SERVER, new TcpSegment.Syn(SOCKET, 40_000, 1234, 65_536));
+    recording.handled(1, 0, EventKind.START, client, null, TypeName.of("start"), null, 0, 0);
   }
 
   public void passMillis(long millis) {
@@ -39,11 +39,11 @@ public final class FakeConnection {
   }
 
   public String client(String... bytes) {
-    return send(CLIENT, SERVER, new TcpSegment.Data(SOCKET, String.join("", bytes)));
+    return send(client, SERVER, new TcpSegment.Data(SOCKET, String.join("", bytes)));
   }
 
   public String server(String... bytes) {
-    return send(SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
+    return send(SERVER, client, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
   }
 
   /** Returns the decoded segments, each with an event for its arrival. */
@@ -52,7 +52,7 @@ public final class FakeConnection {
   }
 
   void lockWait(boolean isWaiting) {
-    decoder.reported(now, SERVER, new LockWait(CLIENT.name(), SOCKET, isWaiting));
+    decoder.reported(now, SERVER, new LockWait(client.name(), SOCKET, isWaiting));
   }
 
   void crashServer() {
@@ -61,24 +61,25 @@ public final class FakeConnection {
 
   /** Sends bytes of the server that the client never receives. */
   void loseAnswer(String... bytes) {
-    decoder.sent(now, SERVER, CLIENT, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
+    decoder.sent(now, SERVER, client, new TcpSegment.Data(~SOCKET, String.join("", bytes)));
   }
 
   void closeServer() {
-    send(SERVER, CLIENT, new TcpSegment.Fin(~SOCKET));
+    send(SERVER, client, new TcpSegment.Fin(~SOCKET));
   }
 
   void closeClient() {
-    send(CLIENT, SERVER, new TcpSegment.Fin(SOCKET));
+    send(client, SERVER, new TcpSegment.Fin(SOCKET));
   }
 
   /** Replaces the connection by a new one to the same server. */
-  void reconnect() {
-    decoder.sent(now, CLIENT, SERVER, new TcpSegment.Syn(SOCKET, 40_001, 1234, 65_536));
+  public void reconnectFrom(String node) {
+    client = NodeId.of(node);
+    decoder.sent(now, client, SERVER, new TcpSegment.Syn(SOCKET, 40_001, 1234, 65_536));
   }
 
   String reset() {
-    return send(SERVER, CLIENT, new TcpSegment.Rst(~SOCKET));
+    return send(SERVER, client, new TcpSegment.Rst(~SOCKET));
   }
 
   /** Returns the exchanges that are not routine, as an explanation words them. */

@@ -195,7 +195,7 @@ class PostgresDecodingTest {
     exchange("BEGIN", "BEGIN", IN_TRANSACTION);
     exchange("DELETE FROM t", "DELETE 1", IN_TRANSACTION);
     exchange("prepare transaction 'a'", "PREPARE TRANSACTION", IDLE);
-    connection.reconnect();
+    connection.reconnectFrom("n1");
     connection.client(START_UP);
     connection.server(IDLE);
     exchange(command + " '" + id + "'", command, IDLE);

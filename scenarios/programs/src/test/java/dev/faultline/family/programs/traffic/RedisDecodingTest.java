@@ -111,6 +111,15 @@ class RedisDecodingTest {
         .doesNotContain("hunter2");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SETEX session:42 60 hunter2", "GET token:ann", "HSET u1 token hunter2"})
+  void theValueOfAKeyThatNamesATokenIsMasked(String words) {
+    assertThat(
+            connection.client(command(words.split(" ", -1))) + connection.server(bulk("hunter2")))
+        .doesNotContain("hunter2")
+        .endsWith("-> ***");
+  }
+
   @Test
   void execDoesNotShowTheReplyOfAMaskedCommand() {
     connection.client(command("MULTI"), command("HGET", "u1", "password"), command("EXEC"));
@@ -122,6 +131,7 @@ class RedisDecodingTest {
   @ParameterizedTest
   @CsvSource({
     "EXEC, *2/:1/-WRONGTYPE x/, true",
+    "EXEC, *1/-NOSCRIPT x/, true",
     "EVALSHA, -BUSY x/, true",
     "EVALSHA, -NOSCRIPT x/, false"
   })
@@ -132,10 +142,11 @@ class RedisDecodingTest {
     assertThat(connection.exchanges().getFirst().hasFailed()).isEqualTo(hasFailed);
   }
 
-  @Test
-  void aRefusalIsNoRepetitionOfASuccess() {
-    connection.client(command("SETNX", "k1", "a").repeat(3));
-    connection.server(lines(":1/:0/:0/"));
+  @ParameterizedTest
+  @ValueSource(strings = {":1/:0/:0/", "*2/:1/:5/*2/:0/:4/*2/:0/:3/", "*1/:1/*1/:2/*1/-ERR x/"})
+  void aRefusalIsNoRepetitionOfASuccess(String replies) {
+    connection.client(command("EVALSHA", "ab", "1", "k1").repeat(3));
+    connection.server(lines(replies));
 
     assertThat(connection.exchanges().stream().map(Exchange::kind).distinct()).hasSize(2);
   }
