@@ -18,14 +18,26 @@ final class RedisMessageReader {
    * @param type its first byte, and {@code _} for each kind of null
    * @param start at most its first {@link #MAX_KEPT} bytes
    */
-  record Scalar(char type, String start, long length) {}
+  record Scalar(char type, String start, long length) {
+    boolean isError() {
+      return type == '-' || type == '!';
+    }
+  }
 
   /**
    * A command or a reply.
    *
    * @param scalars the first of its values, without their nesting
    */
-  record Message(char type, List<Scalar> scalars, boolean hasMore) {}
+  record Message(char type, List<Scalar> scalars, boolean hasMore) {
+    boolean isAggregate() {
+      return "*~>%".indexOf(type) >= 0;
+    }
+
+    boolean isError() {
+      return !isAggregate() && scalars.getFirst().isError();
+    }
+  }
 
   private final Predicate<Message> listener;
   private final StringBuilder kept = new StringBuilder();
