@@ -214,15 +214,16 @@ class SimulationTestTest {
 
   @Test
   void eachVariantOfATestHasItsOwnFolder() {
-    assertThat(Invocations.of(Fixture.Variants.class))
-        .flatMap(invocation -> invocation.failure().stream().toList())
-        .satisfiesExactly(
-            first ->
-                assertThat(first)
-                    .contains(folder.resolve("Variants.flawed/forgotten-vote").toString()),
-            second ->
-                assertThat(second)
-                    .contains(folder.resolve("Variants.flawed-2/forgotten-vote").toString()));
+    List<String> folders =
+        Invocations.of(Fixture.Variants.class).stream()
+            .flatMap(invocation -> invocation.failure().stream())
+            .map(message -> message.replaceFirst("(?s).*?(Variants\\.flawed[-\\w]*).*", "$1"))
+            .toList();
+
+    assertThat(folders)
+        .hasSize(2)
+        .doesNotHaveDuplicates()
+        .allSatisfy(name -> assertThat(folder.resolve(name)).isNotEmptyDirectory());
   }
 
   @Test
